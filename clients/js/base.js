@@ -1,5 +1,6 @@
 // Reading, voting and proposing, and the requests to the nodes.
 
+import { nodesOf } from './endpoints.js';
 import { Invalid, Mismatch, Refused, Unanswered, Undecided, Unserved } from './errors.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
 import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
@@ -181,12 +182,7 @@ export class BaseClient {
     this.timeoutS = timeoutS;
     this.acceptUncertified = options.acceptUncertified ?? false;
     this.#fetch = options.fetch ?? ((url, request) => fetch(url, request));
-    this._nodes = [...new Set(listed(endpoints).map((endpoint) => endpoint.replace(/(\/api\/v1\/consensus)?\/*$/, '')))];
-    for (const node of this._nodes) {
-      if (!/^https?:\/\/[^/?#@\s]+(\/[^?#@\s]*)?$/.test(node)) {
-        throw new TypeError(`'${node}' is not an endpoint like http://127.0.0.1:8003`);
-      }
-    }
+    this._nodes = nodesOf(endpoints);
     this.#headers = token ? { authorization: `Bearer ${token.trim()}` } : {};
   }
 
@@ -890,12 +886,6 @@ function aboutProxy(node) {
   const isIgnored = (env.HTTPS_PROXY || env.https_proxy) && !env.NODE_USE_ENV_PROXY;
   return isIgnored && node.startsWith('https:') ? '; Node uses HTTPS_PROXY only with NODE_USE_ENV_PROXY=1' : '';
 }
-
-/**
- * Returns the items of an array, or of a text that separates them by commas.
- * @param {string | readonly string[]} given
- */
-export const listed = (given) => (typeof given === 'string' ? given.split(',') : given).map((part) => part.trim());
 
 /**
  * Returns whether the author has asked for encrypted ballots.

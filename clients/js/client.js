@@ -1,6 +1,7 @@
 // The client: its base, and the requests for approvals and signatures.
 
-import { BaseClient, NEWS_S, NO_COMMITTEE, PAUSE_S, listed, now, pathOf, sleep, unlessAborted } from './base.js';
+import { BaseClient, NEWS_S, NO_COMMITTEE, PAUSE_S, now, pathOf, sleep, unlessAborted } from './base.js';
+import { listed } from './endpoints.js';
 import { AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
 import { isOwn, isRequestFor, runOf } from './requests.js';
 import { canonical, sha256, votingDigest } from './signing.js';

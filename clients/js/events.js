@@ -1,6 +1,7 @@
 // Reads the events of a cluster, also in browsers. `EventSource` cannot send a token, and gives up after status 503.
 
-import { Refused } from './errors.js';
+import { nodesOf } from './endpoints.js';
+import { Invalid, Refused } from './errors.js';
 
 const BASE = '/api/v1/consensus';
 // A node sends something at least every 20 s. After this time without data, the connection is closed.
@@ -19,14 +20,13 @@ const PAUSE_MAX_S = 30;
  *
  * `from` is the position of the first event, like `17.0`; `0.0` is the beginning, and the default is the next new
  * event. `proposal` limits the events to one proposal, and `signal` stops the generator. It throws `Refused` if no
- * node will ever answer, for example because a token is missing.
+ * node will ever answer, for example because a token is missing, and `Invalid` for an event that it cannot read.
  * @param {string | string[]} endpoints
  * @param {{ token?: string, from?: string, proposal?: string, signal?: AbortSignal }} [options]
  * @returns {AsyncGenerator<Event, void, void>}
  */
 export async function* follow(endpoints, { token = '', from = '', proposal = '', signal } = {}) {
-  const given = typeof endpoints === 'string' ? endpoints.split(',') : endpoints;
-  const nodes = given.map((endpoint) => endpoint.trim().replace(/\/$/, ''));
+  const nodes = nodesOf(endpoints);
   /** @type {Record<string, string>} */
   const headers = token ? { authorization: `Bearer ${token.trim()}` } : {};
   let pauseS = PAUSE_S;
@@ -36,15 +36,16 @@ export async function* follow(endpoints, { token = '', from = '', proposal = '',
     try {
       from ||= await connection.present();
       const query = new URLSearchParams({ from, ...(proposal ? { proposal } : {}) });
-      for await (const { id, data } of connection.messages(`/events?${query}`)) {
+      for await (const { id, event } of connection.messages(`/events?${query}`)) {
         // If this connection ends, the next one begins after this event.
         headers['last-event-id'] = id;
         pauseS = PAUSE_S;
-        yield JSON.parse(data);
+        yield event;
       }
     } catch (error) {
       signal?.throwIfAborted();
-      if (error instanceof Refused && ![408, 429].includes(error.status) && error.status < 500) {
+      const isRefused = error instanceof Refused && ![408, 429].includes(error.status) && error.status < 500;
+      if (isRefused || error instanceof Invalid) {
         throw error;
       }
     } finally {
@@ -97,11 +98,9 @@ class Connection {
       this.#heard();
       const messages = (text + decoder.decode(value, { stream: true })).split('\n\n');
       text = messages.pop() ?? '';
-      for (const message of messages) {
-        const [, id, data] = /^id: (.*)\ndata: (.*)$/.exec(message) ?? [];
-        if (id !== undefined && data !== undefined) {
-          yield { id, data };
-        }
+      // Comments begin with a colon, and messages that are no events have a type.
+      for (const message of messages.filter((it) => !/^(:|event:)/.test(it))) {
+        yield eventOf(message);
       }
     }
   }
@@ -127,6 +126,19 @@ class Connection {
   #heard() {
     clearTimeout(this.#silence);
     this.#silence = setTimeout(this.#stop, SILENCE_S * 1000);
+  }
+}
+
+/**
+ * @param {string} message
+ * @returns {{ id: string, event: Event }}
+ */
+function eventOf(message) {
+  const [, id = '', data = ''] = /^id: ([^\n]*)\ndata: (.*)$/s.exec(message) ?? [];
+  try {
+    return { id, event: JSON.parse(data) };
+  } catch {
+    throw new Invalid(`a node has sent an event that cannot be read: ${JSON.stringify(message.slice(0, 80))}`);
   }
 }
 

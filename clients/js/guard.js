@@ -1,6 +1,6 @@
 // Runs a function only after its arguments were approved.
 
-import { listed } from './base.js';
+import { listed } from './endpoints.js';
 import { AlreadyUsed, NotApproved, Refused } from './errors.js';
 import { isOwn, keyed } from './requests.js';
 

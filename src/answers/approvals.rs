@@ -63,6 +63,10 @@ pub struct ApprovalDetails {
     pub description: String,
     /// The id of the agent that asks for the approval, or `administrator`.
     pub requester: String,
+    /// Whether the requester has been removed since it asked. A signer signs nothing for such a requester.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub requester_removed: bool,
     /// The action that is to be approved.
     #[schema(value_type = BTreeMap<String, serde_json::Value>)]
     pub action: Box<RawValue>,
@@ -172,6 +176,7 @@ impl From<ApprovalView> for ApprovalDetails {
             title: view.record.title,
             description: view.description,
             requester: view.approval.requester,
+            requester_removed: view.is_requester_removed,
             action: view.approval.action,
             run_sha256: view.approval.run_sha256,
             rule: view.rule.map(RuleVersion::from),

@@ -20,11 +20,11 @@ use crate::values::{Decimal, Extensible, Text, Time};
 use crate::{page, schema};
 
 /// The shell commands of a first vote with `aegis dev`.
-pub const FIRST_VOTE: &str = r#"P=$(curl -s $API/proposals -H "$ADMIN" --json '{"title":"Lunch","open":true,"electorate":["demo-1"],"voting_period_s":3600}' | jq -r .proposal_id)
-curl -s $API/proposals/$P/ballot --json '{"agent":"demo-1","vote":"for"}' | jq -j .to_sign >ballot
+pub const FIRST_VOTE: &str = r#"P=$(curl -s $API/proposals -H "$ADMIN" --json '{"title":"Lunch","open":true,"electorate":["demo-1"],"voting_period_s":3600}' | jq -r '.proposal_id // error(.detail)')
+curl -s $API/proposals/$P/ballot --json '{"agent":"demo-1","vote":"for"}' | jq -j '.to_sign // error(.detail)' >ballot
 S=$(openssl pkeyutl -sign -rawin -inkey demo-1.pem -in ballot | basenc --base64url -w0 | tr -d =)
 curl -s $API/votes --json '{"signature":"'$(cat ballot).$S'"}' | jq .
-curl -s "$API/proposals/$P/results?wait=30s" | jq .outcome
+curl -s "$API/proposals/$P/results?wait=30s" | jq '.detail // .outcome'
 "#;
 
 pub const WRITE: ApiPath<BallotToSign> = ApiPath::new("/proposals/{id}/ballot");

@@ -26,7 +26,8 @@ use crate::edge::Edge;
 use crate::metrics::{EVENT_SUBSCRIBERS, EVENTS_SENT, connection_counts};
 pub(crate) use handshake::EVENTS_PATH;
 use handshake::Subscription;
-pub(crate) use stream::{EventFilter, stream};
+pub(crate) use reader::EventFilter;
+pub(crate) use stream::stream;
 use subscriber::Subscriber;
 
 /// The maximum size of incoming messages, in bytes. Subscribers only send control frames.
@@ -132,7 +133,6 @@ impl Drop for SubscriberCount {
 
 /// Sends events until either side closes the connection.
 async fn serve_subscriber(edge: Arc<Edge>, upgraded: Upgraded, subscription: Subscription, stages: &ShutdownStages) {
-    let (reader, start) = subscription;
     let config = WebSocketConfig::default()
         .read_buffer_size(INCOMING_BYTES_MAX)
         .write_buffer_size(WRITE_BUFFER_BYTES)
@@ -140,5 +140,5 @@ async fn serve_subscriber(edge: Arc<Edge>, upgraded: Upgraded, subscription: Sub
         .max_message_size(Some(INCOMING_BYTES_MAX))
         .max_frame_size(Some(INCOMING_BYTES_MAX));
     let socket = WebSocketStream::from_raw_socket(TokioIo::new(upgraded), Role::Server, Some(config)).await;
-    Subscriber::new(edge, socket, reader).run(start, &stages.stop).await;
+    Subscriber { socket, limits: edge.settings.events }.run(subscription, &stages.stop).await;
 }

@@ -11,7 +11,6 @@ use std::sync::Arc;
 use aegis_http::Holder;
 use aegis_ledger::query::{self, EventsPage};
 use aegis_ledger::{Archive, ArchiveError, EventPosition, LogIndex, ProposalNo, ReadAccess, SpaceRecord};
-use tokio::sync::watch::error::RecvError;
 use tokio::sync::{Mutex, watch};
 use tokio_tungstenite::tungstenite::Utf8Bytes;
 
@@ -142,11 +141,6 @@ impl Feed {
         let view = self.service.backend.view(Consistency::Stale).await?;
         self.service.off_thread(Holder::Node, view, move |archive| Ok(read(archive, &reader, from)?)).await
     }
-}
-
-/// Waits until there are more than `count` events. Fails if the node is stopping.
-pub(crate) async fn wait_for_more_than(event_count: &mut watch::Receiver<u64>, count: u64) -> Result<(), RecvError> {
-    event_count.wait_for(|events| *events > count).await.map(drop)
 }
 
 fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPage, ArchiveError> {

@@ -303,6 +303,14 @@ impl Problem {
         Self::new(ProblemCode::HistoryGone, detail)
     }
 
+    pub(crate) fn beyond_log(position: EventPosition) -> Self {
+        let detail = format!(
+            "this cluster's log ends before {position}, so that position is from another cluster, or from an earlier \
+             trial. Read the state again and continue from there"
+        );
+        Self::new(ProblemCode::BeyondLog, detail)
+    }
+
     pub fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
         Self::new(ProblemCode::Busy, detail).retry_after(after).with_reason(ProblemReason::busy())
     }

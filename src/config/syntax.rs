@@ -19,9 +19,23 @@ pub fn explain_toml_error(text: &str, error: &toml::de::Error) -> (Option<usize>
         (None, "duplicate key", Some(key)) => {
             format!("duplicate key `{key}`; write each section and key only once")
         }
+        (None, _, _) if lacks_quotes(line) => {
+            "the value is neither a number nor true or false; put quotation marks around each text".to_owned()
+        }
         (None, message, _) => message.to_owned(),
     };
     (Some(number), reason)
+}
+
+/// Whether a line is invalid, and would be valid with its value in quotation marks.
+fn lacks_quotes(line: &str) -> bool {
+    let is_valid = |line: &str| toml::de::DeTable::parse(line).is_ok();
+    line.split_once('=').is_some_and(|(key, value)| {
+        value.contains(char::is_alphanumeric)
+            && !value.contains(['"', '\''])
+            && !is_valid(line)
+            && is_valid(&format!("{key}='{value}'"))
+    })
 }
 
 pub(crate) fn line_number(text: &str, span: &Range<usize>) -> usize {
@@ -107,6 +121,14 @@ mod tests {
         ] {
             let refusal = refusal(line);
             assert!(refusal.starts_with(&format!("line 2: {expected}")), "{refusal}");
+        }
+    }
+
+    #[test]
+    fn a_text_without_quotation_marks_is_named() {
+        for value in ["127.0.0.1:8003", "localhost", "/var/lib/aegis", "[::1]:8003", "[10.0.0.1, 10.0.0.2]"] {
+            let refusal = refusal(&format!("listen = {value}"));
+            assert!(refusal.starts_with("line 2: ") && refusal.contains("put quotation marks"), "{refusal}");
         }
     }
 

@@ -10,6 +10,7 @@
 
 mod batch;
 mod jwk;
+mod pem;
 mod points;
 mod secret;
 
@@ -80,7 +81,7 @@ impl PublicKey {
 
     /// Parses a key as `openssl pkey -pubout` writes it.
     pub fn from_pem(pem: &str) -> Option<Self> {
-        Self::from_bytes(&PublicKeyBytes::from_public_key_pem(pem.trim()).ok()?.0).ok()
+        Self::from_bytes(&PublicKeyBytes::from_public_key_der(&pem::block(pem.as_bytes(), "PUBLIC KEY")?).ok()?.0).ok()
     }
 
     /// Creates a key from bytes that [`from_bytes`](Self::from_bytes) has already accepted. This function checks

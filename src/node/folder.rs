@@ -261,7 +261,7 @@ impl ClusterFolder {
 
     pub fn admin_token_digest(&self) -> FolderResult<Digest> {
         let token = secret::read(&self.admin_token())?;
-        Ok(Digest::of(token.trim().as_bytes()))
+        Ok(Digest::of(token.as_bytes()))
     }
 
     /// Finds the cluster's folder from a node's configuration, if the node's folder is still inside it.

@@ -4,6 +4,7 @@
 //
 // It prints the types of so many events from the beginning on, and then what becomes of whoever has no token.
 
+import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { follow } from '../../clients/js/index.js';
 
@@ -48,7 +49,7 @@ await new Promise((done) => { between.listen(0, '127.0.0.1', done); });
 const node = `http://127.0.0.1:${between.address().port}`;
 
 let left = Number(count);
-for await (const event of follow(node, { token, from: '0.0' })) {
+for await (const event of follow(`${node}/api/v1/consensus/`, { token, from: '0.0' })) {
   console.log(event.type);
   left -= 1;
   if (left === 0) {
@@ -63,5 +64,10 @@ try {
 } catch (error) {
   console.log('without a token:', error.name, error.code);
 }
+const first = (endpoint, from) => follow(endpoint, { token, from, signal: AbortSignal.timeout(20_000) }).next();
+await assert.rejects(first('127.0.0.1:8003'), /not an endpoint/);
+await assert.rejects(first(node, '99999999.0'), { code: 'beyond_log' });
+interruptions.push((_, answer) => answer.end('id: 1.0\ndata: {"cut\n\n'));
+await assert.rejects(first(node, '0.0'), { name: 'Invalid' });
 between.closeAllConnections();
 between.close();

@@ -182,6 +182,7 @@ await until(() => calls('hal').length);
 leave.abort();
 await assert.rejects(left);
 await host.ping();
+assert.match(await pay(host, slow), /still under way/);
 writeFileSync(`${folder}/done`, '');
 const { content: late } = await host.callTool({ name: 'pay', arguments: slow });
 assert.match(`${late[0].text} ${late.at(-1).text}`, /^paid Not run again\..*prop_\d+, which ended at 2/);
@@ -192,6 +193,7 @@ await host.callTool({ name: 'look', arguments: { until: 'seen' } }, undefined, {
 await approved(host, { to: 'hi', crashes: true });
 await assert.rejects(pay(host, { to: 'hi', crashes: true }), /may have run/);
 assert(!(await host.callTool({ name: 'look', arguments: {} })).isError);
+assert.match((await ann.get(`/approvals/${await asked(host, { to: 'hi', crashes: true })}`)).description, /may have run/);
 assert.deepEqual([calls('hi').length, host.getInstructions()], [1, undefined]);
 
 // A host ends the proxy while a call runs. The call runs to its end.

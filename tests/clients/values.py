@@ -6,6 +6,7 @@ import socket
 import sys
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "clients/python"))
 
@@ -25,3 +26,7 @@ for name, value in unknown.items():
     except (TypeError, ValueError) as error:
         assert str(error)
         print(name, "is refused")
+
+digits = "7" * 5_000
+with patch.object(agent, "_read", return_value=f'{{"proposals": [{{"content": {digits}}}, {{"content": 7}}]}}'):
+    assert [str(it["content"]) for it in agent.each("/proposals", "proposals")] == [digits, "7"]

@@ -252,7 +252,6 @@ export class BaseClient {
     protected _read(path: string): Promise<string>;
     #private;
 }
-export function listed(given: string | readonly string[]): string[];
 export function pathOf(proposal: string, part: string): string;
 export type Members = Record<string, any>;
 export type Request = import("./errors.js").Request;

@@ -7,7 +7,7 @@
  *
  * `from` is the position of the first event, like `17.0`; `0.0` is the beginning, and the default is the next new
  * event. `proposal` limits the events to one proposal, and `signal` stops the generator. It throws `Refused` if no
- * node will ever answer, for example because a token is missing.
+ * node will ever answer, for example because a token is missing, and `Invalid` for an event that it cannot read.
  * @param {string | string[]} endpoints
  * @param {{ token?: string, from?: string, proposal?: string, signal?: AbortSignal }} [options]
  * @returns {AsyncGenerator<Event, void, void>}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import math
 import random
 import re
@@ -24,7 +23,7 @@ from .errors import (
 )  # fmt: skip
 from .guard import F, Guard
 from .secret import check_joint_key, encrypt_answer
-from .signing import Key, canonical, from_base64url, sha256, voting_digest
+from .signing import Key, canonical, from_base64url, parse_json, sha256, voting_digest
 from .verifying import Decision, agreed, approvers, is_counted, verify, walk
 from .zones import with_zone_offsets
 
@@ -132,7 +131,7 @@ class Client:
 
     def get(self, path: str) -> Any:
         """Reads a path of the API, for example `/status`. `/openapi.json` lists all paths."""
-        return json.loads(self._read(path))
+        return parse_json(self._read(path))
 
     def each(self, path: str, member: str) -> Iterator[dict[str, Any]]:
         """Reads all pages of a list. For `/proposals?status=voting`, for example, `member` is `proposals`."""
@@ -148,7 +147,7 @@ class Client:
         voting = self._voting(proposal)
         document = voting["document"]
         salts = voting.get("salts_reasons", False)
-        read = Proposal(proposal, json.loads(document), voting["terms"], voting["ballot"], salts)
+        read = Proposal(proposal, parse_json(document), voting["terms"], voting["ballot"], salts)
         stands_for = (read.ballot["proposal"], read.ballot["digest"])
         is_here = not self.genesis or read.ballot["aud"] == self._id()
         key = read.terms.get("joint_key")
@@ -196,7 +195,7 @@ class Client:
         """
         path = f"/votes/{quote(vote, safe='')}"
         ballot = self.get(path)["signature"]
-        if json.loads(from_base64url(ballot.split(".")[1]))["sub"] != self.agent:
+        if parse_json(from_base64url(ballot.split(".")[1]))["sub"] != self.agent:
             return False
         statement = decision.statement
         own = self.each(f"/agents/{quote(self.agent, safe='')}/votes?proposal={statement['proposal']}", "votes")
@@ -361,9 +360,9 @@ class Client:
         for attempt in range(ATTEMPTS_MAX):
             if earlier := self._newest_request(name, lambda it: it["metadata"]["name"] == name, lookback_s):
                 found = Asked(earlier["proposal_id"], self._read(_path(earlier["proposal_id"], "document")))
-                if not is_request_for(json.loads(found.document), document):
+                if not is_request_for(parse_json(found.document), document):
                     raise ValueError(f"{found.id} has the name {name!r}, but another action or other approvers")
-                if not is_own(self.key, json.loads(found.document)):
+                if not is_own(self.key, parse_json(found.document)):
                     raise ValueError(f"{found.id} has the name {name!r}, but was not made with this client's key")
                 return found
             try:
@@ -419,13 +418,13 @@ class Client:
 
     def _confirmations(self) -> int:
         """A dishonest node could let an action run twice, so an honest node has to confirm the use."""
-        return (len(json.loads(self.genesis)["committee"]) - 1) // 3 + 1 if self._knows_committee() else 1
+        return (len(parse_json(self.genesis)["committee"]) - 1) // 3 + 1 if self._knows_committee() else 1
 
     def _patience_s(self, asked: Asked, within_s: float | None) -> float:
         """The time to wait for an approval. Fails at once if it could not be verified."""
         if not self.accept_uncertified and not self._has_committee():
             raise Refused({"status": 409, "code": "not_certified", "detail": NO_COMMITTEE})
-        return json.loads(asked.document)["voting_period_s"] + self.timeout_s if within_s is None else within_s
+        return parse_json(asked.document)["voting_period_s"] + self.timeout_s if within_s is None else within_s
 
     def _is_given(self, asked: Asked, wait_s: int) -> bool:
         """Whether an approval is given, or else still pending."""
@@ -556,7 +555,7 @@ class Client:
 
     def send(self, request: Request) -> Any:
         """Sends a request again after `Unanswered`. It takes effect only once."""
-        return json.loads(self._ask(request) or "null")
+        return parse_json(self._ask(request) or "null")
 
     # Signing
 
@@ -581,7 +580,7 @@ class Client:
             seq = max(time.time_ns() // 1000, last + 1) + random.randrange(1000)
             signed = {**body, "signature": self._sign(typ, {**claims, "seq": seq})}
             try:
-                return json.loads(self._ask(Request(method, path, canonical(signed)), takers) or "null")
+                return parse_json(self._ask(Request(method, path, canonical(signed)), takers) or "null")
             except Refused as refused:
                 is_taken = refused.code == "idempotency_mismatch"
                 last = seq if is_taken else refused.problem.get("last_seq", -1)
@@ -654,7 +653,7 @@ class Client:
                 raise
             for proposal in self.each(f"/proposals?author={quote(self.agent, safe='')}", "proposals"):
                 needs = {"category": proposal["category"], "absent": proposal.get("counting", {}).get("absent")}
-                texts = (document, canonical(_with_tier(json.loads(document), needs)))
+                texts = (document, canonical(_with_tier(parse_json(document), needs)))
                 if any(proposal["digest"] == sha256(_with_salt_of(proposal, text)) for text in texts):
                     # All votes of a series have the same document.
                     return (proposal.get("series") or {}).get("first", proposal["proposal_id"])
@@ -698,7 +697,7 @@ class Client:
             return None
         statement = {"proposal": proposal, "outcome": found.get("outcome") or found["status"], "unproved": True}
         result = self.get(_path(proposal, "results")).get("full_result") if found.get("voting_opened_at") else None
-        return Decision("", statement, json.loads(self._read(_path(proposal, "document"))), result)
+        return Decision("", statement, parse_json(self._read(_path(proposal, "document"))), result)
 
     def _decision(self, proposal: str) -> Decision:
         certificate = self._read(_path(proposal, "certificate"))
@@ -724,7 +723,7 @@ class Client:
             return self.get(_path(proposal, "secret-ballot"))
 
     def _knows_committee(self) -> bool:
-        return bool(self.genesis and json.loads(self.genesis).get("committee"))
+        return bool(self.genesis and parse_json(self.genesis).get("committee"))
 
     def _seats(self, epoch: int) -> list[dict[str, Any]]:
         """Returns the seats of an epoch. The node is believed if no genesis document names a committee."""
@@ -749,7 +748,7 @@ class Client:
 
     def _approved(self, asked: Asked) -> list[str]:
         """The agents that have approved, verified by the committee's certificate and their own signatures."""
-        document, bundle = json.loads(asked.document), self.get(_path(asked.id, "bundle"))
+        document, bundle = parse_json(asked.document), self.get(_path(asked.id, "bundle"))
         proof = {name: bundle[name] for name in ("certificate", "committee_changes")}
         statement = verify(canonical({**proof, "document": asked.document}), self._trusted()).statement
         digest = voting_digest(asked.document, self.get(_path(asked.id, "terms")))
@@ -852,7 +851,7 @@ def _after_doubt(problem: Mapping[str, Any]) -> dict[str, Any]:
 def _problem(status: int, text: str) -> dict[str, Any]:
     """The problem document (RFC 9457) of a node, or one made from the answer of a proxy before it."""
     try:
-        said = json.loads(text)
+        said = parse_json(text)
     except ValueError:
         said = None
     return {"status": status, "detail": text, **(said if isinstance(said, dict) else {})}
@@ -875,7 +874,7 @@ def _with_tier(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping
 
 def _with_salt_of(earlier: Mapping[str, Any], document: str) -> str:
     """Replaces the salt of a document with that of an earlier proposal. Older clients added none."""
-    members = json.loads(document)
+    members = parse_json(document)
     metadata = members.pop("metadata")
     if not isinstance(metadata, dict):
         return document

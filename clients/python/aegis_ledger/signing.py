@@ -6,6 +6,7 @@ import base64
 import hashlib
 import json
 import re
+from decimal import Decimal
 from functools import lru_cache
 from typing import Any, Mapping
 
@@ -20,6 +21,18 @@ from .ristretto import ORDER, P
 ED25519 = bytes.fromhex("300506032b657004220420")
 # With the identity as its point R, a signature would be valid for every text.
 IDENTITY = bytes([1]) + bytes(31)
+
+
+def parse_json(text: str | bytes) -> Any:
+    """Like `json.loads`, but a whole number with more digits than `int` takes becomes a `Decimal`."""
+    return json.loads(text, parse_int=_whole_number)
+
+
+def _whole_number(digits: str) -> int | Decimal:
+    try:
+        return int(digits)
+    except ValueError:
+        return Decimal(digits)
 
 
 def canonical(value: Any) -> str:

@@ -7,11 +7,10 @@ again.
 from __future__ import annotations
 
 import base64
-import json
 from typing import Any, Iterable, Mapping, NamedTuple, Sized
 
 from .errors import Inconclusive, Invalid
-from .signing import canonical, check, read_signed, sha256, thumbprint
+from .signing import canonical, check, parse_json, read_signed, sha256, thumbprint
 
 PAYLOAD_TYPE = "application/vnd.aegis.decision.v1+json"
 
@@ -54,7 +53,7 @@ def verify(proof: str, genesis: str, committee_changes: Iterable[str] = ()) -> D
     contain them.
     """
     try:
-        members = json.loads(proof.lstrip("\ufeff"))
+        members = parse_json(proof.lstrip("\ufeff"))
         if "ballots" in members:
             raise Inconclusive("this is a bundle; count its ballots with `aegis verify --bundle`")
         file = members if "certificate" in members else {"certificate": proof.rstrip("\r\n")}
@@ -64,14 +63,14 @@ def verify(proof: str, genesis: str, committee_changes: Iterable[str] = ()) -> D
         for text, name in zip(texts, ("proposal_digest", "result")):
             if text is not None and sha256(text) != statement[name]:
                 raise Invalid(f"the certificate has a different {name} than the file")
-        return Decision(file["certificate"], statement, *(text and json.loads(text) for text in texts))
+        return Decision(file["certificate"], statement, *(text and parse_json(text) for text in texts))
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         raise Inconclusive(f"this is no valid certificate, decision file or genesis document: {error!r}") from None
 
 
 def walk(genesis: str, committee_changes: Iterable[str]) -> list[Committee]:
     """Returns all committees, beginning with that of the genesis document. Each was decided by the one before."""
-    committees = [Committee(1, json.loads(genesis)["committee"])]
+    committees = [Committee(1, parse_json(genesis)["committee"])]
     if not committees[0].seats:
         raise Inconclusive("the genesis document names no committee, so nothing is certified")
     for envelope in sorted(committee_changes, key=lambda envelope: int(agreed(envelope)["epoch"])):
@@ -86,9 +85,9 @@ def walk(genesis: str, committee_changes: Iterable[str]) -> list[Committee]:
 
 def agreed(envelope: str) -> dict[str, Any]:
     """Reads a certificate without checking its signatures."""
-    members = json.loads(envelope)
+    members = parse_json(envelope)
     payload = base64.b64decode(members["payload"], validate=True).decode()
-    said = json.loads(payload)
+    said = parse_json(payload)
     is_exact = canonical(members) == envelope and canonical(said) == payload
     if not is_exact or members["payloadType"] != PAYLOAD_TYPE or said["statement"]["version"] != "1":
         raise Inconclusive("the certificate was modified; download it again, and pass it on byte for byte")
@@ -97,7 +96,7 @@ def agreed(envelope: str) -> dict[str, Any]:
 
 def certified(envelope: str, cluster: str, committees: list[Committee]) -> tuple[int, dict[str, Any]]:
     """Verifies a certificate, and returns its epoch and statement."""
-    said, members = agreed(envelope), json.loads(envelope)
+    said, members = agreed(envelope), parse_json(envelope)
     statement, epoch, ordinal = said["statement"], int(said["epoch"]), int(said["sequence"])
     if statement["cluster"] != cluster:
         raise Inconclusive(f"it belongs to cluster {statement['cluster']}, but the genesis document to {cluster}")
@@ -146,7 +145,7 @@ def is_counted(ballot: str, counted: Mapping[str, Any], root: str) -> bool:
 
 def approvers(ballots: Iterable[Mapping[str, Any]], digest: str, genesis: str) -> set[str]:
     """Verifies the ballots of a bundle, and returns the agents whose last ballot approves."""
-    cluster, registrar = sha256(genesis), json.loads(genesis)["registrar"]
+    cluster, registrar = sha256(genesis), parse_json(genesis)["registrar"]
     choices = {}
     for ballot in ballots:
         key = ballot["key"]["public_key"]

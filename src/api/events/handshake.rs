@@ -4,7 +4,7 @@
 use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use aegis_ledger::{Archive, ArchiveError, EventPosition, ProblemCode, query};
+use aegis_ledger::{EventPosition, ProblemCode};
 use bytes::Bytes;
 use http::header::{
     ALLOW, CONNECTION, HOST, ORIGIN, SEC_WEBSOCKET_ACCEPT, SEC_WEBSOCKET_KEY, SEC_WEBSOCKET_VERSION, UPGRADE,
@@ -20,7 +20,7 @@ use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 use tokio_tungstenite::tungstenite::handshake::derive_accept_key;
 
-use super::reader::EventReader;
+use super::reader::{EventFilter, EventReader};
 use crate::backend::Consistency;
 use crate::edge::Edge;
 use crate::problem::Problem;
@@ -35,31 +35,8 @@ const HEAD_BYTES_MAX: usize = 16 * 1024;
 /// The version of the WebSocket protocol (RFC 6455).
 const VERSION: &str = "13";
 
-/// The beginning of a subscription.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) enum SubscriptionStart {
-    /// Begins at the event with this number. Events before `position`, which may be in the future, are left out.
-    At { number: u64, position: Option<EventPosition> },
-    /// The requested events are no longer stored. The value is the position of the oldest stored event.
-    Gone(EventPosition),
-}
-
-impl SubscriptionStart {
-    /// Finds the first event of a subscription: the event at `position`, or the next new event if `position` is `None`.
-    pub(super) fn find(archive: &dyn Archive, position: Option<EventPosition>) -> Result<Self, ArchiveError> {
-        let number = match position {
-            None => query::core(archive)?.events,
-            Some(position) => match query::event_number(archive, position)? {
-                Ok(number) => number,
-                Err(oldest) => return Ok(Self::Gone(oldest)),
-            },
-        };
-        Ok(Self::At { number, position })
-    }
-}
-
-/// A subscriber, and the beginning of its subscription.
-pub(super) type Subscription = (EventReader, SubscriptionStart);
+/// The reader of a subscription. If its events are no longer stored, the error is the position of the oldest stored one.
+pub(super) type Subscription = Result<EventReader, EventPosition>;
 
 /// Answers the first request on a connection. Returns the connection if the request began a subscription.
 pub(super) async fn accept_subscription(edge: Arc<Edge>, stream: TcpStream) -> Option<(Upgraded, Subscription)> {
@@ -126,9 +103,8 @@ pub(super) async fn accept(edge: &Arc<Edge>, request: &Parts) -> Result<(Reply, 
     parameters.finish()?;
     let consistency = if edge.settings.reads_need_token { Consistency::Linearizable } else { Consistency::Stale };
     let view = edge.service.backend.view(consistency).await?;
-    let reader = EventReader::new(edge, bearer_token(headers), None, &view)?;
-    let start = SubscriptionStart::find(&*view.archive, from)?;
-    Ok((switching(key), (reader, start)))
+    let filter = EventFilter { from, ..EventFilter::default() };
+    Ok((switching(key), EventReader::open(edge, bearer_token(headers), view, filter).await?))
 }
 
 fn switching(key: &HeaderValue) -> Reply {

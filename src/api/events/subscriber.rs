@@ -1,11 +1,9 @@
 //! Sends events to a WebSocket subscriber.
 
-use std::sync::Arc;
+use std::convert::Infallible;
 use std::time::Duration;
 
-use aegis_ledger::EventPosition;
 use futures::{SinkExt as _, StreamExt as _};
-use http::StatusCode;
 use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
 use tokio::time::{Instant, interval_at, timeout};
@@ -15,12 +13,9 @@ use tokio_tungstenite::tungstenite::{Error, Message};
 use tokio_util::sync::CancellationToken;
 
 use super::SubscriberCount;
-use super::handshake::SubscriptionStart;
-use super::reader::EventReader;
-use crate::edge::Edge;
-use crate::feed::{FeedPage, wait_for_more_than};
+use super::handshake::Subscription;
+use super::reader::{EventReader, Interruption};
 use crate::metrics::{EVENT_SUBSCRIBERS_CLOSED, EVENTS_SENT};
-use crate::problem::Problem;
 use crate::settings::EventLimits;
 
 /// The number of consecutive pings that a subscriber may leave unanswered.
@@ -29,45 +24,35 @@ const PINGS_MISSED_MAX: u32 = 2;
 /// The reason why a subscription ended.
 #[derive(Debug)]
 enum End {
-    /// The requested events are no longer stored. The value is the position of the oldest stored event.
-    Gone(EventPosition),
+    Interrupted(Interruption),
     /// The client took too long to receive an event.
     Slow,
-    /// The node is stopping.
-    Stopping,
-    /// The node has no leader, so it gets no new events.
-    CutOff,
-    /// The events cannot be read.
-    Failed,
-    /// The client's token is no longer valid.
-    InvalidToken,
     /// The client closed the connection.
     Closed,
     /// The connection is lost, or the client does not answer.
     Lost,
 }
 
-impl End {
-    fn of(problem: &Problem) -> Self {
-        if problem.status() == StatusCode::UNAUTHORIZED {
-            return Self::InvalidToken;
-        }
-        tracing::warn!(detail = problem.detail(), "events cannot be read");
-        Self::Failed
+impl From<Interruption> for End {
+    fn from(interruption: Interruption) -> Self {
+        Self::Interrupted(interruption)
     }
+}
 
+impl End {
     /// The close frame with the reason. `None` if the client has closed the connection or is gone.
     fn close_frame(&self) -> Option<CloseFrame> {
+        use Interruption::{BeyondLog, CutOff, Failed, Gone, InvalidToken, Stopping};
         let (code, reason) = match self {
-            Self::Gone(oldest) => {
-                let reason = format!("the requested events are no longer stored; the oldest is {oldest}");
-                (4410, reason)
+            Self::Interrupted(Gone(oldest)) => {
+                (4410, &*format!("the requested events are no longer stored; the oldest is {oldest}"))
             }
-            Self::Slow => (1013, "too slow; reconnect and continue after the last event".to_owned()),
-            Self::Stopping => (1012, "the node is stopping; continue on another one".to_owned()),
-            Self::CutOff => (1013, "the node has no leader; continue on another one".to_owned()),
-            Self::Failed => (1011, "this node cannot read its events".to_owned()),
-            Self::InvalidToken => (1008, "the token is no longer valid".to_owned()),
+            Self::Interrupted(BeyondLog) => (4409, "the position is beyond the end of this cluster's log"),
+            Self::Interrupted(Stopping) => (1012, "the node is stopping; continue on another one"),
+            Self::Interrupted(CutOff) => (1013, "the node has no leader; continue on another one"),
+            Self::Interrupted(Failed) => (1011, "this node cannot read its events"),
+            Self::Interrupted(InvalidToken) => (1008, "the token is no longer valid"),
+            Self::Slow => (1013, "too slow; reconnect and continue after the last event"),
             Self::Closed | Self::Lost => return None,
         };
         Some(CloseFrame { code: code.into(), reason: reason.into() })
@@ -75,11 +60,12 @@ impl End {
 
     const fn label(&self) -> &'static str {
         match self {
-            Self::Gone(_) => "4410",
-            Self::Slow | Self::CutOff => "1013",
-            Self::Stopping => "1012",
-            Self::Failed => "1011",
-            Self::InvalidToken => "1008",
+            Self::Interrupted(Interruption::Gone(_)) => "4410",
+            Self::Interrupted(Interruption::BeyondLog) => "4409",
+            Self::Interrupted(Interruption::Stopping) => "1012",
+            Self::Interrupted(Interruption::CutOff) | Self::Slow => "1013",
+            Self::Interrupted(Interruption::Failed) => "1011",
+            Self::Interrupted(Interruption::InvalidToken) => "1008",
             Self::Closed | Self::Lost => "left",
         }
     }
@@ -87,23 +73,16 @@ impl End {
 
 /// A WebSocket connection to which events are sent.
 pub(super) struct Subscriber {
-    edge: Arc<Edge>,
-    socket: WebSocketStream<TokioIo<Upgraded>>,
-    limits: EventLimits,
-    reader: EventReader,
-    sent: metrics::Counter,
+    pub(super) socket: WebSocketStream<TokioIo<Upgraded>>,
+    pub(super) limits: EventLimits,
 }
 
 impl Subscriber {
-    pub(super) fn new(edge: Arc<Edge>, socket: WebSocketStream<TokioIo<Upgraded>>, reader: EventReader) -> Self {
-        Self { limits: edge.settings.events, edge, socket, reader, sent: EVENTS_SENT.with([]) }
-    }
-
-    pub(super) async fn run(mut self, start: SubscriptionStart, stop: &CancellationToken) {
+    pub(super) async fn run(mut self, subscription: Subscription, stop: &CancellationToken) {
         let _counted = SubscriberCount::new();
-        let end = match start {
-            SubscriptionStart::Gone(oldest) => End::Gone(oldest),
-            SubscriptionStart::At { number, position } => self.follow(number, position, stop).await,
+        let Err(end) = match subscription {
+            Ok(reader) => self.follow(reader, stop).await,
+            Err(oldest) => Err(Interruption::Gone(oldest).into()),
         };
         EVENT_SUBSCRIBERS_CLOSED.with([("code", end.label())]).increment(1);
         if !matches!(end, End::Lost) {
@@ -114,74 +93,37 @@ impl Subscriber {
         }
     }
 
-    /// Sends events, beginning with the number `next`, but leaves out those before `position`.
-    async fn follow(&mut self, mut next: u64, position: Option<EventPosition>, stop: &CancellationToken) -> End {
-        let mut event_count = self.edge.feed.event_count();
-        let period = self.limits.ping_interval;
+    async fn follow(&mut self, mut reader: EventReader, stop: &CancellationToken) -> Result<Infallible, End> {
+        let (period, sent) = (self.limits.ping_interval, EVENTS_SENT.with([]));
         let mut pings = interval_at(Instant::now() + period, period);
         let mut missed = 0;
         loop {
             tokio::select! {
-                () = stop.cancelled() => return End::Stopping,
+                () = stop.cancelled() => return Err(Interruption::Stopping.into()),
                 message = self.socket.next() => match message {
-                    Some(Ok(Message::Close(_))) => return End::Closed,
-                    Some(Err(_)) | None => return End::Lost,
+                    Some(Ok(Message::Close(_))) => return Err(End::Closed),
+                    Some(Err(_)) | None => return Err(End::Lost),
                     Some(Ok(_)) => missed = 0,
                 },
                 _ = pings.tick() => {
                     if missed == PINGS_MISSED_MAX {
-                        return End::Lost;
+                        return Err(End::Lost);
                     }
                     missed += 1;
-                    if let Err(problem) = self.reader.check_token().await {
-                        return End::of(&problem);
-                    }
-                    if self.reader.is_cut_off(next) {
-                        return End::CutOff;
-                    }
-                    if let Err(end) = self.send(Message::Ping(Default::default())).await {
-                        return end;
-                    }
-                    if let Err(end) = self.flush().await {
-                        return end;
-                    }
+                    reader.check().await?;
+                    self.send(Message::Ping(Default::default())).await?;
+                    self.flush().await?;
                 },
-                more = wait_for_more_than(&mut event_count, next) => {
-                    if more.is_err() {
-                        return End::Stopping;
+                more = reader.wait() => {
+                    more?;
+                    for event in reader.page().await? {
+                        self.send(Message::Text(event.text)).await?;
+                        sent.increment(1);
                     }
-                    match self.send_page(next, position).await {
-                        Ok(after) => next = after,
-                        Err(end) => return end,
-                    }
+                    self.flush().await?;
                 }
             }
         }
-    }
-
-    /// Sends the events of one page, and returns the number of the next event.
-    async fn send_page(&mut self, from: u64, position: Option<EventPosition>) -> Result<u64, End> {
-        let (events, next) = match self.reader.page(from).await {
-            Ok(FeedPage::Events(events, next)) if next > from => (events, next),
-            Ok(FeedPage::Events(..)) => {
-                // Do not read the page again: if the events never appear, the loop would never end.
-                tracing::warn!(from, "announced events are missing");
-                return Err(End::Failed);
-            }
-            Ok(FeedPage::Gone(oldest)) => return Err(End::Gone(oldest)),
-            Err(problem) => {
-                return Err(End::of(&problem));
-            }
-        };
-        for event in events {
-            let is_visible = self.reader.sees(&event);
-            if is_visible && position.is_none_or(|position| event.position >= position) {
-                self.send(Message::Text(event.text)).await?;
-                self.sent.increment(1);
-            }
-        }
-        self.flush().await?;
-        Ok(next)
     }
 
     async fn send(&mut self, message: Message) -> Result<(), End> {

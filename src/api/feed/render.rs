@@ -14,7 +14,20 @@ pub(super) fn render(archive: &dyn Archive, event: &Event) -> Result<String, Arc
         time: Time(event.time),
         details: details(archive, event.kind.clone())?,
     };
-    Ok(serde_json::to_string(&published).expect("events have only text keys"))
+    Ok(on_one_line(serde_json::to_string(&published).expect("events have only text keys")))
+}
+
+/// Removes everything that a client could take for the end of a line, and keeps the JSON value. Line breaks come from the white
+/// space of an author's document, and the other characters from its strings.
+fn on_one_line(mut json: String) -> String {
+    for (end, instead) in
+        [('\n', " "), ('\r', " "), ('\u{85}', r"\u0085"), ('\u{2028}', r"\u2028"), ('\u{2029}', r"\u2029")]
+    {
+        if json.contains(end) {
+            json = json.replace(end, instead);
+        }
+    }
+    json
 }
 
 fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, ArchiveError> {

@@ -3,7 +3,9 @@
 use aegis_answers::votes::{self, BallotToSign};
 use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Kid, Typ, jws};
-use aegis_ledger::{AgentRecord, Method, Ppb, Refusal, lacks_reason, query};
+use aegis_ledger::{
+    AgentId, AgentRecord, Archive, CheckedBallot, LedgerTime, Method, Ppb, ProposalNo, Refusal, lacks_reason, query,
+};
 
 use super::proposals::open_vote;
 use crate::backend::Consistency;
@@ -16,6 +18,7 @@ use crate::service::reasons::needed_reason;
 
 /// A confidence of exactly 1 would need a longer reason.
 const WEIGHTED_CONFIDENCE: Ppb = Ppb(990_000_000);
+const BALLOTS_PER_READ: usize = 100;
 
 /// Write a ballot to sign
 ///
@@ -49,8 +52,7 @@ pub(crate) async fn write(call: &Call) -> HandlerResult {
     }
     let voter = query::agent(&*view.archive, &request.agent)?.ok_or_else(|| Refusal::unknown_agent(&request.agent))?;
     let kid = signing_key(&voter, request.kid)?;
-    // Two different ballots with the same `seq` would be evidence against the voter.
-    let now_us = call.backend().now().0 * 1_000 + random()? % 1_000;
+    let (seq, iat) = rank_above_earlier(&*view.archive, &voter.id, no, call.backend().now())?;
     let claims = VoteClaims {
         aud: form.aud,
         sub: voter.id.to_string(),
@@ -61,13 +63,36 @@ pub(crate) async fn write(call: &Call) -> HandlerResult {
         confidence: confidence.to_string(),
         justification_sha256: reason.map(Digest::of),
         jti: format!("{:016x}{:016x}", random()?, random()?),
-        iat: (now_us / 1_000_000).cast_signed(),
+        iat,
         exp: None,
-        seq: Some(now_us),
+        seq: Some(seq),
     };
     let claims = serde_json::to_vec(&claims).expect("strings and numbers are JSON");
     let to_sign = jws::signed_text(Typ::VOTE, &kid, &claims);
     Ok(Reply::json(&BallotToSign { to_sign }).at(view.index))
+}
+
+/// Returns a `seq` and an `iat` with which a ballot replaces the voter's earlier ones, whose clock may have been fast.
+fn rank_above_earlier(
+    archive: &dyn Archive,
+    voter: &AgentId,
+    proposal: ProposalNo,
+    now: LedgerTime,
+) -> Result<(u64, i64), Problem> {
+    let (mut seq, mut iat, mut after) = (now.0 * 1_000, (now.0 / 1_000).cast_signed(), None);
+    loop {
+        let page = query::voter_ballots(archive, voter, Some(proposal), after, BALLOTS_PER_READ)?;
+        for (_, ballot) in page.items {
+            // Two different ballots with the same `seq` would be evidence against the voter, so it grows with the time.
+            let elapsed_us = now.0.saturating_sub(ballot.time.0) * 1_000;
+            seq = seq.max(ballot.seq.unwrap_or(0).saturating_add(elapsed_us + 1));
+            iat = CheckedBallot::parse(&ballot.jws).map_or(iat, |earlier| earlier.iat.max(iat));
+        }
+        after = page.next;
+        if after.is_none() {
+            return Ok((seq.saturating_add(random()? % 1_000), iat));
+        }
+    }
 }
 
 fn signing_key(voter: &AgentRecord, named: Option<Kid>) -> Result<Kid, Problem> {

@@ -36,6 +36,7 @@ const LAST_EVENT_ID: HeaderName = HeaderName::from_static("last-event-id");
     ),
     responses(
         (status = 200, description = "The stream of events", body = String, content_type = "text/event-stream"),
+        (status = 409, description = "`beyond_log`: the position is beyond the end of the cluster's log"),
         (status = 410, description = "`history_gone`: the requested events are no longer stored"),
     ),
 )]
@@ -51,7 +52,7 @@ pub(crate) async fn follow(call: &Call) -> HandlerResult {
         space: call.read_access().only,
     };
     let token = bearer_token(&call.head.headers);
-    events::stream(&call.edge, call.identity.holder(), token, &view, filter)
+    events::stream(&call.edge, call.identity.holder(), token, view, filter).await
 }
 
 /// The position of the last event that the client received, if it reconnects.

@@ -147,7 +147,7 @@ async fn a_subscription_can_resume_at_any_event() {
     let last = &all[14];
     let after = format!("?from={}.{}", last["index"], last["ordinal"].as_u64().unwrap() + 1);
     let mut next = TestSubscriber::new(&world, &after).await;
-    let ahead = world.node.index() + 3;
+    let ahead = world.node.index() + 1;
     let mut later = TestSubscriber::new(&world, &format!("?from={ahead}.0")).await;
     let mut live = TestSubscriber::new(&world, "").await;
     for _ in 0..3 {
@@ -155,8 +155,8 @@ async fn a_subscription_can_resume_at_any_event() {
     }
     let indices =
         |events: Vec<Value>| -> Vec<u64> { events.iter().map(|event| event["index"].as_u64().unwrap()).collect() };
-    assert_eq!(indices(next.events(3).await), [ahead - 2, ahead - 1, ahead]);
-    assert_eq!(indices(live.events(3).await), [ahead - 2, ahead - 1, ahead]);
+    assert_eq!(indices(next.events(3).await), [ahead, ahead + 1, ahead + 2]);
+    assert_eq!(indices(live.events(3).await), [ahead, ahead + 1, ahead + 2]);
     assert_eq!(indices(later.events(1).await), [ahead]);
 }
 
@@ -235,6 +235,13 @@ async fn invalid_event_requests_are_refused_with_a_reason() {
     refusal.problem(400, "invalid_header");
     for _ in 0..10 {
         world.propose_with(json!({})).await;
+    }
+    for beyond in [world.node.index() + 2, 99_999_999] {
+        world.get(&format!("/events?from={beyond}.0")).send().await.problem(409, "beyond_log");
+        ask("").header("last-event-id", &format!("{beyond}.0")).send().await.problem(409, "beyond_log");
+        let stream = TcpStream::connect(world.address).await.unwrap();
+        let refused = client_async(format!("ws://{}/consensus?from={beyond}.0", world.address), stream).await;
+        assert!(matches!(refused, Err(Error::Http(answer)) if answer.status() == 409));
     }
     forget(&world, 5);
     let gone = ask("?from=2.0").send().await;
@@ -492,4 +499,30 @@ async fn only_members_get_events_of_a_private_space() {
     let common = world.propose_with(json!({})).await;
     let next_event = stranger.event().await;
     assert_eq!(next_event["proposal"]["proposal_id"], common);
+}
+
+#[tokio::test]
+async fn a_removed_member_gets_no_later_event() {
+    let world = ApiWorld::with_agents(2).await;
+    world.at_least(Level::Two);
+    world.admin("/spaces", &json!({"space": "board", "public": false})).await.done();
+    let mut members = Vec::new();
+    for key in [11, 12] {
+        let agent = json!({"space": "board", "name": "B", "type": "human", "public_key": jwk(key)});
+        let id = world.admin("/agents", &agent).await.ok(201)["agent_id"].as_str().unwrap().to_owned();
+        members.push((world.token(&id).await, id));
+    }
+    let (token, removed) = &members[0];
+    let mut sse = SseReader::new(&world, "", &format!("authorization: Bearer {token}\r\n")).await;
+    let mut request = format!("ws://{}/consensus", world.address).into_client_request().unwrap();
+    request.headers_mut().insert("authorization", format!("Bearer {token}").parse().unwrap());
+    let (mut socket, _) = client_async(request, TcpStream::connect(world.address).await.unwrap()).await.unwrap();
+    assert!(sse.next(":").await.is_some());
+
+    let path = format!("/agents/{removed}");
+    TestRequest::new(world.address, Method::DELETE, &path).token(ADMIN).send().await.done();
+    world.post("/proposals").token(&members[1].0).json(&document(json!({}))).send().await.ok(201);
+    assert_eq!(sse.next("data: ").await, None);
+    let message = socket.next().await.unwrap().unwrap();
+    assert!(matches!(&message, Message::Close(Some(frame)) if frame.code == CloseCode::Policy), "{message}");
 }

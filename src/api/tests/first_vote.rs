@@ -52,6 +52,20 @@ async fn a_later_written_ballot_replaces_the_first_and_is_no_evidence() {
 }
 
 #[tokio::test]
+async fn a_written_ballot_replaces_one_from_a_fast_clock() {
+    let world = ApiWorld::with_agents(2).await;
+    let proposal = world.propose().await;
+    let mut claims = world.vote(1, &proposal, "for").await;
+    claims.iat += 30;
+    claims.seq = Some(claims.iat.cast_unsigned() * 1_000_000);
+    world.post("/votes").json(&ballot(1, &claims)).send().await.ok(201);
+    for (voter, choice) in [(1, "against"), (2, "abstain")] {
+        vote(&world, &proposal, voter, json!({"vote": choice})).await.ok(201);
+    }
+    assert_eq!(world.read("/proposals/prop_1/results").await["outcome"], "rejected");
+}
+
+#[tokio::test]
 async fn a_ballot_is_written_only_for_a_known_key_and_one_answer() {
     let world = ApiWorld::with_agents(2).await;
     let proposal = world.propose().await;

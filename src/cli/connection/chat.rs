@@ -211,7 +211,7 @@ impl ChatModel {
         }
         let mut request = self.http.post(self.url.clone()).json(&question);
         if let Some(token) = &self.token {
-            request = request.bearer_auth(token.trim());
+            request = request.bearer_auth(token.as_str());
         }
         let response = request.send().await.map_err(|error| self.away(error))?;
         let (status, retry_after) = (response.status(), retry_after(response.headers()));

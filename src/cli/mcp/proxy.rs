@@ -145,13 +145,13 @@ async fn listen(
     if !address.ip().is_loopback() {
         return Err(Failure::say(Exit::Usage, "--listen takes a loopback address, since the proxy has no TLS"));
     }
-    if token.trim().len() < TOKEN_CHARS_MIN {
+    if token.len() < TOKEN_CHARS_MIN {
         return Err(Failure::say(Exit::Usage, format_args!("the token needs at least {TOKEN_CHARS_MIN} characters")));
     }
     let listener = TcpListener::bind(address).await.map_err(Failure::context(format!("cannot listen at {address}")))?;
     let url = format!("http://{}/mcp", listener.local_addr().map_err(Failure::failed)?);
     context.console.show(&json!({"url": url}), &url)?;
-    aegis_proxy::listen(front, listener, token.trim(), stop).await;
+    aegis_proxy::listen(front, listener, token, stop).await;
     Ok(())
 }
 

@@ -125,9 +125,18 @@ fn a_wrong_guess_gets_the_right_command() {
         ("token delete tok_1", "revoke"),
         ("snapshot", "aegis snapshot save"),
         ("act", "aegis delegation create"),
+        ("proposal delete prop_1", "`aegis proposal cancel`"),
+        ("proposal view prop_1", "`aegis proposal show`"),
+        ("proposal votes prop_1", "/proposals/ID/votes"),
+        ("propose --voters a", "`--electorate`"),
+        ("stauts", "'status'"),
     ] {
         let (exit, _, err) = aegis(&Vec::from_iter(guess.split(' ')));
         assert!(exit == Exit::Usage && err.contains(tip), "{guess}: {err}");
+    }
+    for guess in ["proposal delete", "proposal exclude", "proposal view", "retsore", "propose --voters"] {
+        let (_, _, err) = aegis(&Vec::from_iter(guess.split(' ')));
+        assert!(["'execute'", "'review'", "'restore'", "--times"].iter().all(|it| !err.contains(it)), "{err}");
     }
 }
 

@@ -139,7 +139,7 @@ fn introduce(
     console.line(format_args!(
         "api     {endpoint}\ndocs    {endpoint}/docs\nevents  {events}\nfolder  {} (removed at the end)\ntoken   {}",
         folder.dir().display(),
-        token.trim()
+        token.as_str()
     ));
     console.line(first_votes::offer(&link, &endpoint));
     console.line(

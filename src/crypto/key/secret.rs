@@ -3,24 +3,22 @@
 use std::fmt;
 
 use ed25519::pkcs8::spki::der;
-use ed25519::pkcs8::spki::der::pem::{self, LineEnding, PemLabel as _};
-use ed25519::pkcs8::{
-    self, DecodePrivateKey as _, EncodePrivateKey as _, KeypairBytes, PrivateKeyInfoRef, PublicKeyBytes,
-};
+use ed25519::pkcs8::spki::der::pem::LineEnding;
+use ed25519::pkcs8::{self, EncodePrivateKey as _, KeypairBytes};
 use ed25519_dalek::{Signer as _, SigningKey};
 use thiserror::Error;
 use zeroize::Zeroizing;
 
 use super::jwk::{as_str, encode};
-use super::{Kid, PublicKey, SIGNATURE_LEN};
+use super::{Kid, PUBLIC_KEY_LEN, PublicKey, SIGNATURE_LEN, pem};
 use crate::digest::Hasher;
 
 /// Length of an Ed25519 private key in bytes.
 const SEED_LEN: usize = 32;
-/// The bytes before the private key and before the public key in files that `ring` wrote before version 0.17. These
-/// files wrap the public key twice, so other readers of PKCS#8 version 2 reject them.
-const OLD_RING: [&[u8]; 2] =
-    [b"\x30\x53\x02\x01\x01\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20", b"\xa1\x23\x03\x21\x00"];
+/// The bytes before the key in every form of PKCS#8: the algorithm Ed25519, and the heads of two strings (RFC 8410, section 7).
+const BEFORE_SEED: &[u8] = b"\x06\x03\x2b\x65\x70\x04\x22\x04\x20";
+/// The bytes before the public key at the end of version 2, and in the files that `ring` wrote before version 0.17.
+const BEFORE_PUBLIC: [&[u8]; 2] = [b"\x81\x21\x00", b"\x03\x21\x00"];
 
 /// An Ed25519 private key. Its memory is wiped when it is dropped. Only an explicit call writes the key as text, and
 /// its `Debug` output shows only the key id.
@@ -34,11 +32,8 @@ pub struct GenerateKeyError(#[source] getrandom::Error);
 /// Why a text is not a valid private key.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum PemError {
-    #[error(
-        "not an Ed25519 private key in PKCS#8 PEM, as \
-         `openssl genpkey -algorithm ed25519` writes it"
-    )]
-    Format(#[source] pkcs8::Error),
+    #[error("not an Ed25519 private key without a password, as `openssl genpkey -algorithm ed25519` writes it")]
+    Format(pkcs8::Error),
     /// The file contains a public key that belongs to another private key.
     #[error("the file's public key is not that of its private key, which is {expected}")]
     PublicKey { expected: Kid },
@@ -85,23 +80,27 @@ impl SecretKey {
             .expect("48 bytes of DER encode")
     }
 
-    /// Parses a private key in PKCS#8 PEM, version 1 or 2. The lines may have any width, if it is the same for all. If
-    /// the file contains a public key, it must match the private key.
-    ///
-    /// # Errors
-    /// Fails for all other texts, including encrypted keys and keys of other algorithms.
+    /// Like [`from_file`](Self::from_file), for a text.
     pub fn from_pem(pem: &str) -> Result<Self, PemError> {
-        let der = der_of(pem).map_err(|error| PemError::Format(error.into()))?;
-        let pair = match written_by_old_ring(&der) {
-            Some(pair) => pair,
-            None => KeypairBytes::from_pkcs8_der(&der).map_err(PemError::Format)?,
-        };
-        let key = Self::from_seed(&pair.secret_key);
-        match pair.public_key {
-            Some(public) if public.to_bytes() != key.public().to_bytes() => {
+        Self::from_file(pem.as_bytes())
+    }
+
+    /// Reads the first private key in the content of a file, which is PEM or DER. If the key comes with a public key, they
+    /// must match. Fails for encrypted keys, and keys of other algorithms.
+    pub fn from_file(content: &[u8]) -> Result<Self, PemError> {
+        let block = pem::block(content, "PRIVATE KEY");
+        let der = block.as_ref().map_or(content, |der| der);
+        let start = der.windows(BEFORE_SEED.len()).position(|bytes| bytes == BEFORE_SEED);
+        let found = start.and_then(|start| der.get(start..)?.strip_prefix(BEFORE_SEED)?.split_first_chunk());
+        let (seed, rest) = found.ok_or_else(|| PemError::Format(der::Error::from(der::ErrorKind::Failed).into()))?;
+        let key = Self::from_seed(seed);
+        match rest.split_last_chunk::<PUBLIC_KEY_LEN>() {
+            Some((before, public))
+                if BEFORE_PUBLIC.iter().any(|it| before.ends_with(it)) && *public != key.public().to_bytes() =>
+            {
                 Err(PemError::PublicKey { expected: key.public().kid() })
             }
-            Some(_) | None => Ok(key),
+            _ => Ok(key),
         }
     }
 
@@ -114,24 +113,6 @@ impl SecretKey {
         // in memory.
         Zeroizing::new(parts.concat())
     }
-}
-
-/// Decodes a PEM file with a private key.
-fn der_of(text: &str) -> Result<Zeroizing<Vec<u8>>, der::Error> {
-    let mut decoder = pem::Decoder::new_detect_wrap(text.as_bytes())?;
-    PrivateKeyInfoRef::validate_pem_label(decoder.type_label())?;
-    // The buffer has its full size from the start, since a growing buffer would leave copies of the
-    // key in memory.
-    let mut der = Zeroizing::new(Vec::with_capacity(decoder.remaining_len()));
-    decoder.decode_to_end(&mut der)?;
-    Ok(der)
-}
-
-fn written_by_old_ring(der: &[u8]) -> Option<KeypairBytes> {
-    let [before_secret, before_public] = OLD_RING;
-    let (secret_key, rest) = der.strip_prefix(before_secret)?.split_first_chunk()?;
-    let public_key = rest.strip_prefix(before_public)?.try_into().ok()?;
-    Some(KeypairBytes { secret_key: *secret_key, public_key: Some(PublicKeyBytes(public_key)) })
 }
 
 impl fmt::Debug for SecretKey {

@@ -135,6 +135,7 @@ pub(super) fn approval(approval: &ApprovalDetails) -> Value {
         "title": approval.title,
         "reason": approval.description,
         "requester": approval.requester,
+        "requester_removed": approval.requester_removed.then_some(true),
         "action": action(approval),
         "need": approval.need,
         "approved_by": answered(&approval.approved_by),

@@ -101,7 +101,7 @@ impl ServerTarget {
                     http = http.no_proxy().tls_certs_only([]);
                 }
                 let mut config = StreamableHttpClientTransportConfig::with_uri(url.as_str());
-                config.auth_header = token.as_ref().map(|token| token.trim().to_owned());
+                config.auth_header = token.as_ref().map(|token| token.to_string());
                 config.reinit_on_expired_session = false;
                 let transport = StreamableHttpClientTransport::with_client(http.build()?, config);
                 (news.clone().serve_with_lifecycle(transport, mode).await?, None)

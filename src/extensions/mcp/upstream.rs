@@ -37,6 +37,8 @@ pub struct UpstreamServer {
 pub enum CallError {
     /// The server does not know the session, and has not read the call.
     SessionEnded,
+    /// The call may have run, and its end is not known.
+    Unanswered(String),
     Other(ErrorData),
 }
 
@@ -44,6 +46,7 @@ impl From<CallError> for ErrorData {
     fn from(error: CallError) -> Self {
         match error {
             CallError::SessionEnded => Self::internal_error("Not run: the server has ended the session", None),
+            CallError::Unanswered(why) => Self::internal_error(format!("the call may have run, but {why}"), None),
             CallError::Other(error) => error,
         }
     }
@@ -126,16 +129,16 @@ impl UpstreamServer {
         arguments: Map<String, Value>,
         cancelled: impl Future<Output = ()>,
     ) -> Result<CallToolResult, CallError> {
-        let other = |why: String| CallError::Other(ErrorData::internal_error(why, None));
         let answer = self.send(host, arguments, cancelled).await;
         let mut result = match answer.inspect_err(|_| self.has_failed.store(true, Ordering::SeqCst)) {
             Ok(ServerResult::CallToolResult(result)) => result,
             Ok(ServerResult::InputRequiredResult(_) | ServerResult::CreateTaskResult(_)) => {
-                return Err(other("the server asks for more input, which the proxy does not pass on".to_owned()));
+                let why = "the server asks for more input, which the proxy does not pass on";
+                return Err(CallError::Unanswered(why.to_owned()));
             }
             Ok(ServerResult::EmptyResult(_) | ServerResult::TaskAckResult(_)) => CallToolResult::default(),
             Ok(_) => {
-                return Err(other("the call may have run, but the server's answer is no result of a tool".to_owned()));
+                return Err(CallError::Unanswered("the server's answer is no result of a tool".to_owned()));
             }
             Err(ServiceError::McpError(error)) => return Err(CallError::Other(error)),
             Err(ServiceError::TransportSend(sent))
@@ -144,9 +147,7 @@ impl UpstreamServer {
                 return Err(CallError::SessionEnded);
             }
             Err(error) => {
-                return Err(other(format!(
-                    "the call may have run, but the server behind the proxy does not answer: {error}"
-                )));
+                return Err(CallError::Unanswered(format!("the server behind the proxy does not answer: {error}")));
             }
         };
         // An older server leaves it out, but a newer host needs it.

@@ -135,7 +135,7 @@ fn some_http_url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Ur
 impl NotifyConfig {
     /// Reads the file. Relative paths in it start at its folder.
     pub fn read(file: &Path) -> Result<Self, NotifyError> {
-        let text = secret::read(file)?;
+        let text = secret::read_lines(file)?;
         let mut config = Self::parse(&text).map_err(|reason| NotifyError::Config { path: file.to_owned(), reason })?;
         config.dir = secret::parent(file).join(&config.dir);
         if let Some(members) = &mut config.members {

@@ -33,6 +33,18 @@ fn keyed(key: &SecretKey, purpose: &str, value: &Value) -> Digest {
     Digest::of(signature.as_ref() as &[u8])
 }
 
+/// Writes `5.0` as `5`, since hosts and models spell the same number in both ways.
+fn with_whole_numbers(value: Value) -> Value {
+    match value {
+        Value::Number(number) => {
+            number.as_f64().and_then(|it| it.to_string().parse::<i64>().ok()).map_or(number.into(), Value::from)
+        }
+        Value::Array(items) => items.into_iter().map(with_whole_numbers).collect(),
+        Value::Object(fields) => fields.into_iter().map(|(name, value)| (name, with_whole_numbers(value))).collect(),
+        value => value,
+    }
+}
+
 fn inexact(value: &Value) -> Option<&Value> {
     match value {
         Value::Number(number) => number.as_f64().is_none_or(|it| it.abs() > EXACT_MAX).then_some(value),
@@ -70,7 +82,7 @@ impl BoundCall {
         for pointer in &terms.secret {
             if let Some(secret) = shown.pointer_mut(pointer) {
                 let value = json!([tool, pointer, std::mem::replace(secret, HIDDEN.into())]);
-                hidden.insert(pointer.clone(), json!(keyed(key, "secret", &value)));
+                hidden.insert(pointer.clone(), json!(keyed(key, "secret", &with_whole_numbers(value))));
             } else if let Some(part) = misshapen(&shown, pointer) {
                 return Err(denied(format_args!(
                     "the argument {part} must be an object, since {pointer} is kept from the approvers"
@@ -97,7 +109,7 @@ impl BoundCall {
         if !hidden.is_empty() {
             action["hidden"] = hidden.into();
         }
-        let fingerprint = keyed(key, "fingerprint", &json!([action, terms.approvers])).to_string();
+        let fingerprint = keyed(key, "fingerprint", &with_whole_numbers(json!([action, terms.approvers]))).to_string();
         Ok(Self { tool: tool.to_owned(), definition, arguments, action, terms: terms.clone(), fingerprint })
     }
 }
@@ -154,6 +166,16 @@ mod tests {
         assert_eq!(bind("files", "write", 1, with("a", "hunter2")).unwrap().fingerprint, calls[0].fingerprint);
         assert!(!calls[0].action.to_string().contains("hunter2"));
         assert!(bind("files", "pay", 1, json!({"wei": [9_007_199_254_740_993_u64]})).is_err());
+    }
+
+    #[test]
+    fn the_spelling_of_a_number_changes_no_fingerprint() {
+        let of = |number: Value| {
+            bind("bank", "pay", 1, json!({"sums": [number], "auth": {"token": number}})).unwrap().fingerprint
+        };
+        assert_eq!(of(json!(5.0)), of(json!(5)));
+        assert_eq!(of(json!(-1e3)), of(json!(-1000)));
+        assert!([json!(5.5), json!(6), json!("5")].into_iter().all(|other| of(other) != of(json!(5))));
     }
 
     #[test]

@@ -11,11 +11,11 @@ use aegis_explain::approval::ApprovalEnding;
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, ProposalNo};
 use aegis_mcp::host_call::HostCall;
-use aegis_mcp::upstream::UpstreamServer;
+use aegis_mcp::upstream::{CallError, UpstreamServer};
 use aegis_mcp::{ErrorData, UNTRUSTED, failed};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
-use tokio::sync::Mutex;
+use tokio::sync::{Mutex, MutexGuard};
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 use crate::binding::BoundCall;
@@ -33,6 +33,7 @@ const REPORT_PATIENCE: Duration = Duration::from_secs(2);
 /// With these codes, an approval can never be used: after a restore, an approver's removal, or `use_until`.
 const VOID: [&str; 2] = ["policy_violation", "too_late"];
 const COME_BACK_LATER: &str = " People can take many minutes. Tell the user, and end your turn. When the user says that it is approved, call again with the same arguments.";
+const UNDER_WAY: &str = "An earlier call with the same arguments is still under way. Call again later.";
 const NEWS_WAIT: Duration = Duration::from_secs(1);
 
 pub(crate) struct GuardedCall<'g> {
@@ -81,7 +82,10 @@ impl GuardedCall<'_> {
 
     /// Returns the request once a node shows it as approved.
     async fn approved(&self) -> Result<CallStep, ProxyError> {
-        let request = match self.open_request(&mut *self.memory.lock().await).await? {
+        let Some(memory) = self.turn().await else {
+            return Ok(not_run(UNDER_WAY));
+        };
+        let request = match self.open_request(memory).await? {
             CallStep::Go(request) => request,
             answer => return Ok(answer),
         };
@@ -108,7 +112,7 @@ impl GuardedCall<'_> {
         Ok(match approval.status.known() {
             Some(ApprovalStatus::Approved) => CallStep::Go(request),
             Some(ApprovalStatus::Used) => {
-                let answer = self.memory.lock().await.answer_for(self.began);
+                let answer = self.turn().await.and_then(|mut memory| memory.answer_for(self.began));
                 answer.map_or_else(|| used_by_another(id), CallStep::Answer)
             }
             _ => ended(&approval, read_ending(client, &approval).await?),
@@ -116,7 +120,7 @@ impl GuardedCall<'_> {
     }
 
     /// Returns the pending or approved request for this call, and asks if there is none.
-    async fn open_request(&self, memory: &mut CallMemory) -> Result<CallStep, ProxyError> {
+    async fn open_request(&self, mut memory: MutexGuard<'_, CallMemory>) -> Result<CallStep, ProxyError> {
         if let Some(answer) = memory.answer_for(self.began) {
             return Ok(CallStep::Answer(answer));
         }
@@ -167,7 +171,9 @@ impl GuardedCall<'_> {
     /// Returns `None` if the approval was void, and is now withdrawn.
     async fn use_and_call(&self, request: &CallRequest) -> Result<Option<CallStep>, ProxyError> {
         let id = request.id;
-        let mut memory = self.unless_cancelled(async { Ok(self.memory.lock().await) }).await?;
+        let Some(mut memory) = self.unless_cancelled(async { Ok(self.turn().await) }).await? else {
+            return Ok(Some(not_run(UNDER_WAY)));
+        };
         if let Some(answer) = memory.answer_for(self.began) {
             return Ok(Some(CallStep::Answer(answer)));
         }
@@ -201,13 +207,12 @@ impl GuardedCall<'_> {
             return Err(denied("the call was cancelled"));
         }
         let answer = self.server.call(self.host, self.call.arguments.clone(), std::future::pending()).await;
-        let answer = answer.map_err(ErrorData::from);
         let has_succeeded = answer.as_ref().is_ok_and(|result| result.is_error != Some(true));
-        let reported = timeout(REPORT_PATIENCE, self.agent.report(id, has_succeeded)).await;
-        if let Err(error) = reported.unwrap_or_else(|_| Err(denied("no node has answered in time"))) {
-            (self.warn)(&format!("the end of {id} may not be recorded: {error}"));
+        let has_ended = !matches!(answer, Err(CallError::Unanswered(_)));
+        if !(has_ended && self.report(id, has_succeeded).await) {
             memory.told = Some((id, Instant::now()));
         }
+        let answer = answer.map_err(ErrorData::from);
         let is_delivered = !self.host.cancelled.is_cancelled();
         memory.last = Some(FinishedCall {
             answer: answer.clone(),
@@ -217,6 +222,18 @@ impl GuardedCall<'_> {
             is_delivered,
         });
         Ok(Some(CallStep::Answer(answer)))
+    }
+
+    /// Returns true if the end of the call was recorded.
+    async fn report(&self, id: ProposalNo, has_succeeded: bool) -> bool {
+        let reported = timeout(REPORT_PATIENCE, self.agent.report(id, has_succeeded)).await;
+        let reported = reported.unwrap_or_else(|_| Err(denied("no node has answered in time")));
+        reported.inspect_err(|error| (self.warn)(&format!("the end of {id} may not be recorded: {error}"))).is_ok()
+    }
+
+    /// Returns `None` if a call with the same arguments is still under way when the time to wait is over.
+    async fn turn(&self) -> Option<MutexGuard<'_, CallMemory>> {
+        timeout_at(self.began + self.wait, self.memory.lock()).await.ok()
     }
 }
 

@@ -213,11 +213,16 @@ impl Ledger {
     }
 
     /// Checks the limit of open proposals for each author. It does not apply to administrators.
-    fn check_open_proposals(&self, principal: &Principal, policy: &Policy) -> Result<(), Refusal> {
+    fn check_open_proposals(&self, principal: &Principal, document: &Document, policy: &Policy) -> Result<(), Refusal> {
         let Principal::Agent(author) = principal else {
             return Ok(());
         };
-        let own = |record: &&ProposalRecord| record.author == *principal && record.status.is_active();
+        let own = |record: &&ProposalRecord| {
+            let is_alike = (record.kind == ProposalType::Approval) == document.is_approval();
+            record.author == *principal
+                && record.status.is_active()
+                && (is_alike || !self.core.level.limits_approvals_apart())
+        };
         let open = self.agenda.records().filter(own).count();
         let open = u64::try_from(open).unwrap_or(u64::MAX);
         if open < policy.open_proposals_per_author {

@@ -40,6 +40,7 @@ codes! {
     BadCertificate "bad_certificate" 422 "The committee has not signed this certificate."
     BadSignature "bad_signature" 401 "The signed statement is malformed, or its signature is wrong."
     BallotsDeleted "ballots_deleted" 410 "A rule of retention has deleted the ballots."
+    BeyondLog "beyond_log" 409 "The position of the first event is beyond the end of the cluster's log."
     BodyTooLarge "body_too_large" 413 "The body, or a text in it, is too long."
     Busy "busy" 429 "There are too many requests. Repeat this one after `Retry-After`."
     CertificateMismatch "certificate_mismatch" 409 "The certificate contradicts the ledger."

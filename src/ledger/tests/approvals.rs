@@ -336,3 +336,26 @@ fn an_approval_from_before_the_first_committee_is_cancelled_without_a_closing() 
     assert_eq!(world.status(no), Status::Cancelled);
     assert_eq!(world.ledger.core().closings, 1);
 }
+
+#[test]
+fn open_requests_leave_their_author_ten_proposals() {
+    for (level, has_room) in [(Level::Eight, false), (Level::Nine, true)] {
+        let mut world = World::at(level).and_agents(3);
+        for _ in 0..10 {
+            ask(&mut world, &document("1", &[2])).unwrap();
+        }
+        let raw = r#"{"title":"T","description":"","type":"decision","content":{}}"#;
+        let accepted = (0..11).filter(|_| world.propose_document(agent(1), raw).is_ok()).count();
+        assert_eq!(accepted, if has_room { 10 } else { 0 }, "{level}");
+    }
+}
+
+#[test]
+fn a_request_says_that_its_requester_was_removed() {
+    let mut world = World::with_agents(3).at_least(Level::Six);
+    let no = ask(&mut world, &document("1", &[2])).unwrap();
+    let is_removed = |world: &World| query::approval(&world.tables, no).unwrap().unwrap().is_requester_removed;
+    assert!(!is_removed(&world));
+    world.administer(Ordered::RemoveAgent { agent: id(1) }).unwrap();
+    assert!(is_removed(&world));
+}

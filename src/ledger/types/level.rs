@@ -284,6 +284,8 @@ levels! {
         pub(crate) counts_further_appellants;
         /// A draft expires if its author opens it, but may no longer propose.
         pub(crate) expires_drafts_of_restricted_authors;
+        /// An author's open proposals and requests for approval have separate limits.
+        pub(crate) limits_approvals_apart;
         /// Each member can have one open proposal, even if its space has reached the limit.
         pub(crate) keeps_room_for_first_proposals;
         /// Agents have a record of right and wrong answers, from which a policy can take voting power. The truth can be given

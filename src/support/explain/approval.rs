@@ -55,6 +55,9 @@ pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinitio
         // Only a faulty node sends an action that is no object.
         (None, Err(_)) => format!("{}\n{}", headings[1], quoted(approval.action.get())),
     });
+    if approval.requester_removed {
+        text.push_str(&format!("{} has been removed since asking\n", plain(&approval.requester)));
+    }
     if let Some(rule) = &approval.rule {
         let rule = NamedRule::from(rule.clone());
         text.push_str(&format!("under the rule {rule}\n"));
@@ -201,6 +204,12 @@ mod tests {
             "until": "2027-01-01T00:00:00Z", "reasons": {}, "run_sha256": Digest::ZERO,
         }))
         .unwrap()
+    }
+
+    #[test]
+    fn approvers_are_told_of_a_removed_requester() {
+        let removed = ApprovalDetails { requester_removed: true, ..approval(json!({})) };
+        assert!(shown(&removed).contains("a has been removed"));
     }
 
     #[test]

@@ -88,25 +88,26 @@ fn mount_advice() -> &'static str {
     }
 }
 
-/// Reads a secret, unless other users may read it too.
-///
-/// # Errors
-/// As [`SecretError`] says.
+/// Reads a secret, unless other users may read it too. White space and invisible characters around it are left out.
 pub fn read(path: &Path) -> Result<Zeroizing<String>, SecretError> {
-    read_where(path, is_private)
+    let is_padding = |char: char| char.is_whitespace() || matches!(char, '\0' | '\u{200b}'..='\u{200f}' | '\u{feff}');
+    Ok(Zeroizing::new(read_lines(path)?.trim_matches(is_padding).to_owned()))
+}
+
+/// Like [`read`], but the lines keep their numbers.
+pub fn read_lines(path: &Path) -> Result<Zeroizing<String>, SecretError> {
+    text(path, &read_where(path, is_private)?)
 }
 
 /// Reads the private key of a certificate. Unlike other secrets it may be readable for a group of this process.
-///
-/// # Errors
-/// As [`SecretError`] says.
 pub fn read_certificate_key(path: &Path) -> Result<Zeroizing<String>, SecretError> {
-    read_where(path, |path, metadata| {
+    let is_safe = |path: &Path, metadata: &Metadata| {
         is_private(path, metadata) || (mode(metadata) == SHARED_MODE && is_for_our_group(metadata))
-    })
+    };
+    text(path, &read_where(path, is_safe)?)
 }
 
-fn read_where(path: &Path, is_safe: impl FnOnce(&Path, &Metadata) -> bool) -> Result<Zeroizing<String>, SecretError> {
+fn read_where(path: &Path, is_safe: impl FnOnce(&Path, &Metadata) -> bool) -> Result<Zeroizing<Vec<u8>>, SecretError> {
     let unreadable = |source| SecretError::Read { path: path.to_owned(), source };
     let file = File::open(path).map_err(unreadable)?;
     // The permissions are read from the open file, since its path may lead to another file by now.
@@ -117,11 +118,30 @@ fn read_where(path: &Path, is_safe: impl FnOnce(&Path, &Metadata) -> bool) -> Re
     if metadata.len() > BYTES_MAX {
         return Err(SecretError::TooLong { path: path.to_owned() });
     }
-    // A string that grows would leave parts of the secret in memory, so it has room for everything at once.
+    // A buffer that grows would leave parts of the secret in memory, so it has room for everything at once.
     let capacity = usize::try_from(metadata.len()).unwrap_or(0).saturating_add(1);
-    let mut text = Zeroizing::new(String::with_capacity(capacity));
-    file.take(BYTES_MAX).read_to_string(&mut text).map_err(unreadable)?;
-    Ok(text)
+    let mut bytes = Zeroizing::new(Vec::with_capacity(capacity));
+    file.take(BYTES_MAX).read_to_end(&mut bytes).map_err(unreadable)?;
+    Ok(bytes)
+}
+
+fn text(path: &Path, bytes: &[u8]) -> Result<Zeroizing<String>, SecretError> {
+    let source = || io::Error::new(io::ErrorKind::InvalidData, "it is not a text; save it as UTF-8");
+    decoded(bytes).ok_or_else(|| SecretError::Read { path: path.to_owned(), source: source() })
+}
+
+/// Decodes UTF-8, or UTF-16 as PowerShell and Notepad write it, and removes the byte order mark.
+fn decoded(bytes: &[u8]) -> Option<Zeroizing<String>> {
+    let (unit, rest): (fn([u8; 2]) -> u16, _) = match bytes {
+        [0xff, 0xfe, rest @ ..] => (u16::from_le_bytes, rest),
+        [0xfe, 0xff, rest @ ..] => (u16::from_be_bytes, rest),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => return Some(Zeroizing::new(str::from_utf8(rest).ok()?.to_owned())),
+    };
+    let mut text = Zeroizing::new(String::with_capacity(2 * rest.len()));
+    for char in char::decode_utf16(rest.as_chunks().0.iter().copied().map(unit)) {
+        text.push(char.ok()?);
+    }
+    Some(text)
 }
 
 /// Reads a secret like [`read`]; `None` if there is no such file.
@@ -167,12 +187,11 @@ fn is_credential(path: &Path, metadata: &Metadata) -> bool {
     matches!(found, (Ok(path), Ok(folder)) if path.parent() == Some(&folder)) && is_ours(metadata)
 }
 
-/// Reads a private key in PKCS#8 PEM.
-///
-/// # Errors
-/// As [`SecretError`] says.
+/// Reads a private key in PEM or DER.
 pub fn read_key(path: &Path) -> Result<SecretKey, SecretError> {
-    SecretKey::from_pem(&read(path)?).map_err(|source| SecretError::Key { path: path.to_owned(), source })
+    let bytes = read_where(path, is_private)?;
+    let key = SecretKey::from_file(decoded(&bytes).as_ref().map_or(&bytes, |text| text.as_bytes()));
+    key.map_err(|source| SecretError::Key { path: path.to_owned(), source })
 }
 
 /// Creates a durable file that only its owner may read. Nothing is overwritten.
@@ -295,6 +314,59 @@ mod tests {
         for (mode, is_read) in [(0o600, true), (0o640, true), (0o660, false), (0o644, false)] {
             set_permissions(&path, Permissions::from_mode(mode)).unwrap();
             assert_eq!(read_certificate_key(&path).is_ok(), is_read, "{mode:o}");
+        }
+    }
+
+    fn saved(folder: &Path, content: &[u8]) -> PathBuf {
+        let path = folder.join("secret");
+        replace_with(&path, content, FILE_MODE).unwrap();
+        path
+    }
+
+    fn as_editors_save(text: &str) -> Vec<Vec<u8>> {
+        let texts = [
+            format!("{text}\n\n"),
+            format!("\u{feff}{text}\r\n"),
+            format!("\n \t{text}\u{a0}\u{200b}\0"),
+            text.replace('\n', "  \r\n"),
+        ];
+        let units = Vec::from_iter(texts[1].encode_utf16());
+        let wide = [u16::to_le_bytes, u16::to_be_bytes].map(|bytes| units.iter().copied().flat_map(bytes).collect());
+        texts.into_iter().map(String::into_bytes).chain(wide).collect()
+    }
+
+    #[test]
+    fn a_token_is_the_same_however_it_was_saved() {
+        let folder = tempfile::tempdir().unwrap();
+        for content in as_editors_save("aegis_7_s3cret") {
+            assert_eq!(*read(&saved(folder.path(), &content)).unwrap(), "aegis_7_s3cret", "{content:?}");
+        }
+    }
+
+    #[test]
+    fn every_form_of_a_key_that_openssl_reads_is_read() {
+        let (folder, key) = (tempfile::tempdir().unwrap(), SecretKey::from_seed(&[7; 32]));
+        let pem = key.to_pem().to_string();
+        let line = pem.lines().nth(1).unwrap();
+        let texts = [
+            format!(
+                "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\nBag Attributes\n{pem}ED25519 Private-Key:\n"
+            ),
+            pem.replace(line, &format!("  {}\n{} {}", &line[..10], &line[10..40], &line[40..])),
+            pem.replace("PRIVATE", "EC PRIVATE"),
+            format!("{pem}{}", *SecretKey::from_seed(&[8; 32]).to_pem()),
+        ];
+        let fields = [b"\x02\x01\x00\x30\x05\x06\x03\x2b\x65\x70\x04\x22\x04\x20".as_slice(), &[7; 32]].concat();
+        let binaries = [
+            [b"Schl\xfcssel\n".as_slice(), pem.as_bytes(), b""],
+            [b"\x30\x2e", &fields, b"\n"],
+            [b"\x30\x30", &fields, b"\xa0\x00"],
+            [b"\x30\x80", &fields, b"\0\0"],
+        ];
+        let all = as_editors_save(&pem).into_iter().chain(texts.map(String::into_bytes));
+        for content in all.chain(binaries.map(|parts| parts.concat())) {
+            let read = read_key(&saved(folder.path(), &content)).map(|read| read.public());
+            assert_eq!(read.ok(), Some(key.public()), "{}", String::from_utf8_lossy(&content));
         }
     }
 

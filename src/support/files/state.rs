@@ -32,7 +32,7 @@ pub fn read<T>(path: &Path) -> Result<Option<T>, StateError>
 where
     T: FromStr<Err: Error + Send + Sync + 'static>,
 {
-    let value = secret::read_if_there(path)?.map(|text| text.trim().parse());
+    let value = secret::read_if_there(path)?.map(|text| text.parse());
     value.transpose().map_err(StateError::at(path))
 }
 

@@ -75,3 +75,49 @@ without a token: Refused unauthenticated
 ";
     assert_eq!(told, expected);
 }
+
+/// All releases from 0.3.0 to 0.6.0 have the same `follow`, and the Rust client reads events as it did in them.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_client_gets_every_text_of_an_event() {
+    use proptest::strategy::{Strategy as _, ValueTree as _};
+    let mut cluster = Cluster::init(1);
+    cluster.start_with(1, |node| {
+        node.env("AEGIS__API__OPEN_READS", "true");
+    });
+    cluster.ready().await;
+    let mut runner = proptest::test_runner::TestRunner::deterministic();
+    let any = "x([\n\r\t\u{b}\u{c}\u{1c}-\u{1e}\u{85}\u{2028}\u{2029}\u{feff}\"\\\\]|\n\n|id: |data: |(?s:.)){0,12}x";
+    let mut sent = Vec::new();
+    for _ in 0..100 {
+        let text = any.new_tree(&mut runner).unwrap().current();
+        let content = serde_json::json!({&text: [&text]});
+        let description = text.replace(|it: char| it.is_control() && it != '\n', "");
+        let document = serde_json::json!({"title": "Pasted", "description": description, "content": content});
+        let body = format!("{document:#}").replace('\n', "\r\n\n\n");
+        let request =
+            cluster.request(reqwest::Method::POST, 1, "/proposals").header("content-type", "application/json");
+        let answer = request.body(body).send().await.unwrap();
+        assert!(answer.status().is_success(), "{document}: {}", answer.text().await.unwrap());
+        sent.push(serde_json::json!([description, content]));
+    }
+    for module in ["clients/js/events.js", "tests/data/released/bd287e7/js/events.js"] {
+        let mut node = Command::new("node");
+        node.args([project("tests/clients/event-texts.mjs"), project(module)]).args([&cluster.root(1), "100"]);
+        let output = node.output().unwrap();
+        assert!(output.status.success(), "{module}: {}", String::from_utf8_lossy(&output.stderr));
+        assert_eq!(serde_json::from_slice::<Vec<serde_json::Value>>(&output.stdout).unwrap(), sent, "{module}");
+    }
+    let client = aegis_client::Client::new(&[cluster.root(1)], None, None, std::time::Duration::from_secs(30)).unwrap();
+    let mut follower = aegis_client::follow::EventFollower::new(&client, "0.0".parse().unwrap());
+    for expected in sent {
+        let text = follower.next().await.unwrap().text;
+        // Python's `splitlines` ends a line at each of these.
+        assert!(
+            !text.contains([
+                '\n', '\r', '\u{b}', '\u{c}', '\u{1c}', '\u{1d}', '\u{1e}', '\u{85}', '\u{2028}', '\u{2029}'
+            ])
+        );
+        let proposal = &serde_json::from_str::<serde_json::Value>(&text).unwrap()["proposal"];
+        assert_eq!(serde_json::json!([proposal["description"], proposal["content"]]), expected);
+    }
+}

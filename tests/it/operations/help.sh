@@ -16,6 +16,12 @@ prints() {
     grep -qF -- "$1" printed || fail "$2: $(<printed)"
 }
 
+# Runs the five lines with one mistake. Their first complaint must name it.
+mistake() {
+    bash -c "$(blocks "$page" 1 | sed "$1; s/wait=30s/wait=1s/")" >printed 2>&1 || true
+    grep -m1 -iE 'error|detail|could not|^"' printed | grep -qF -- "$2" || fail "$1: $(<printed)"
+}
+
 for start in "$(example dev)" "$(example | sed -n 1p)"; do
     : >dev.txt
     eval "exec $start" >dev.txt &
@@ -28,6 +34,12 @@ for start in "$(example dev)" "$(example | sed -n 1p)"; do
         prints '"choice": "for"' "$(blocks "$page" 2)"
         prints 'bob attested' "$(blocks "$page" 4)"
         prints '"rejected"' "$(blocks "$page" 1 | sed 's/demo-1/bob/; s/"for"/"against"/')"
+        export API ADMIN
+        mistake '1s/demo-1/nobody/' nobody
+        mistake '2s/demo-1/nobody/' nobody
+        mistake '3s/demo-1/nobody/' nobody
+        mistake '4s/signature/signatur/' signatur
+        mistake '5s/wait=/wiat=/' wiat
     )
     kill $! && wait $!
 done

@@ -236,7 +236,7 @@ impl JoinQueue {
     pub(crate) fn claim(&self, link: Digest, kid: &Kid) -> Result<bool, QueueError> {
         let file = self.0.join(format!("{link}.{CLAIMED}"));
         match secret::create(&file, kid.as_str()) {
-            Err(SecretError::Exists { .. }) => Ok(secret::read(&file)?.trim() == kid.as_str()),
+            Err(SecretError::Exists { .. }) => Ok(*secret::read(&file)? == kid.as_str()),
             created => Ok(created.map(|()| true)?),
         }
     }

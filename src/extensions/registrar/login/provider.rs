@@ -164,7 +164,7 @@ impl Provider {
         Ok(Self {
             issuer: issuer.to_owned(),
             client_id: ClientId::new(client_id.to_owned()),
-            secret: secret.map(|secret| ClientSecret::new(secret.trim().to_owned())),
+            secret: secret.map(|secret| ClientSecret::new(secret.to_string())),
             redirect: redirect.map_err(ProviderSetupError::PublicUrl)?,
             http: client_of_others(&url, TIMEOUT)?,
         })

@@ -71,7 +71,7 @@ impl Ledger {
             self.check_proposals_in(space, principal, text.len())?;
         }
         if !item.as_ref().is_some_and(|item| item.is_official) {
-            self.check_open_proposals(principal, &policy)?;
+            self.check_open_proposals(principal, &document, &policy)?;
         }
         let for_signer = self.admit_for_signer(tx, (principal, signature.is_some()), &document, &settings)?;
         self.check_named_electors(&document)?;

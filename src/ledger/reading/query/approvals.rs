@@ -17,6 +17,7 @@ use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, VoteId};
 use crate::types::kinds::ProposalType;
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;
+use crate::types::principal::Principal;
 
 /// The number of ballots that are read at once.
 const ITEMS_PER_READ: usize = 1_000;
@@ -70,6 +71,7 @@ pub struct ApprovalView {
     pub approved_by: Vec<AgentId>,
     /// The agents whose approval is no longer valid. Empty once the approval was used, since it does not matter then.
     pub lapsed: BTreeMap<AgentId, Lapse>,
+    pub is_requester_removed: bool,
     /// The agents who refused or abstained.
     pub refused_by: Vec<AgentId>,
     /// The agents who have not answered.
@@ -160,7 +162,12 @@ pub fn approval(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Approval
     };
     // Only settings that nodes have checked are stored.
     let checked = Transaction::reading(archive).read::<ProposalSettings>(&key::proposal(no))?;
+    let is_requester_removed = match &record.author {
+        Principal::Agent(id) => agent(archive, id)?.is_some_and(|agent| agent.standing.is_final()),
+        Principal::System | Principal::Administrator | Principal::Voters | Principal::Registrar => false,
+    };
     Ok(Some(ApprovalView {
+        is_requester_removed,
         signer: checked.as_ref().and_then(|it| Some(it.signer.clone()?.name)),
         rule: checked.and_then(|settings| settings.rule),
         use_until: settings.use_until,

@@ -185,6 +185,7 @@ approval-key-signed-ended = انتهت صلاحية المفتاح الذي وق
 approval-reason-newer-version = لسببه نسخة أحدث
 approval-asks-do-once = طلب من { $requester } لتنفيذ هذا مرة واحدة
 approval-node-says-signed-request = تفيد العقدة بأن هذا الطلب يحمل توقيع { $requester }.
+approval-requester-removed = تمت إزالة { $requester } بعد تقديم هذا الطلب.
 approval-node-no-signature = ليس لدى العقدة توقيع من { $requester } على هذا الطلب. قد يكون قدّمه أي شخص يستطيع الحصول على رمز API لهذا الحساب.
 approval-answer-until = الإجابة متاحة حتى { $until }.
 approval-approval-can-used-until = يمكن استخدام الاعتماد حتى { $until }.

@@ -180,6 +180,7 @@ approval-key-signed-ended = der Schlüssel der Unterschrift gilt nicht mehr
 approval-reason-newer-version = den Grund kennt nur eine neuere Version
 approval-asks-do-once = { $requester } möchte dies einmalig tun
 approval-node-says-signed-request = Laut dem Knoten hat { $requester } diese Anfrage unterschrieben.
+approval-requester-removed = { $requester } wurde seit dieser Anfrage entfernt.
 approval-node-no-signature = Der Knoten hat für diese Anfrage keine Unterschrift von { $requester }. Sie kann von allen stammen, die an ein API-Token für diese Person gelangen können.
 approval-answer-until = Antworten Sie bis { $until }.
 approval-approval-can-used-until = Die Freigabe kann bis { $until } genutzt werden.

@@ -180,6 +180,7 @@ approval-key-signed-ended = the key that signed has ended
 approval-reason-newer-version = its reason has a newer version
 approval-asks-do-once = { $requester } asks to do this, once
 approval-node-says-signed-request = The node says that { $requester } has signed this request.
+approval-requester-removed = { $requester } has been removed since asking.
 approval-node-no-signature = The node has no signature of { $requester } for this request. Whoever can get an API token for them may have asked.
 approval-answer-until = Answer until { $until }.
 approval-approval-can-used-until = The approval can be used until { $until }.

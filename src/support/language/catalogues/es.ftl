@@ -177,6 +177,7 @@ approval-key-signed-ended = la llave que firmó ya no es válida
 approval-reason-newer-version = el motivo es de una versión más reciente
 approval-asks-do-once = { $requester } solicita hacer esto, una sola vez
 approval-node-says-signed-request = Según el nodo, { $requester } ha firmado esta solicitud.
+approval-requester-removed = Se ha dado de baja a { $requester } después de esta solicitud.
 approval-node-no-signature = El nodo no tiene la firma de { $requester } para esta solicitud. Pudo hacerla cualquiera capaz de obtener un token de API a su nombre.
 approval-answer-until = Puede responder hasta el { $until }.
 approval-approval-can-used-until = La aprobación se puede usar hasta el { $until }.

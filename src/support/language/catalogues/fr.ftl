@@ -180,6 +180,7 @@ approval-key-signed-ended = la clé qui a signé n’est plus valable
 approval-reason-newer-version = cette version d’Aegis n’en connaît pas la raison
 approval-asks-do-once = { $requester } demande à faire ceci, une seule fois
 approval-node-says-signed-request = Selon le nœud, { $requester } a signé cette demande.
+approval-requester-removed = Le compte de { $requester } a été retiré depuis cette demande.
 approval-node-no-signature = Le nœud n’a aucune signature de { $requester } pour cette demande. Quiconque peut obtenir un jeton d’API à son nom a pu la faire.
 approval-answer-until = Vous pouvez répondre jusqu’au { $until }.
 approval-approval-can-used-until = L’approbation peut être utilisée jusqu’au { $until }.
