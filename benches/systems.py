@@ -1,5 +1,7 @@
 """Clusters of Aegis and of etcd for benches/compare/run, and the load on them."""
 
+import base64
+import hashlib
 import json
 import os
 import pathlib
@@ -21,6 +23,8 @@ BASE = "/api/v1/consensus"
 BEHIND = 1_000
 # The number of proposals, or keys, over which requests are spread.
 SPREAD = 1_000
+# The bytes before the seed in the file of an Ed25519 key (RFC 8410).
+PKCS8_HEAD = bytes.fromhex("302e020100300506032b657004220420")
 
 # A request's target and body, and a part of the right answer.
 Exchange = tuple[str, bytes, bytes]
@@ -125,16 +129,20 @@ class System:
             path.write_bytes(b"".join(struct.pack(">I", len(field)) + field for field in fields))
             words = [self.leader().removeprefix("http://"), path, load.connections, seconds, load.per_second]
             commands.append([self.setting.generator, self.protocol, *map(str, words)])
+        seen, cpu = self.generate(*commands)
+        done, refused = ((it["count"] / seen["seconds"], it["p50_ms"], it["p99_ms"])
+                         for it in (seen["done"], seen["refused"]))
+        return Measurement(*done, max(cpu), sum(cpu), *refused), seen["sent"]
+
+    def generate(self, *commands: list[str]) -> tuple[Any, list[float]]:
+        """Runs generators. Returns the report of the first, and each node's CPU time for one of its results."""
         before = self.cpu_us()
         running = [subprocess.Popen(self.setting.pinned(command), stdout=subprocess.PIPE) for command in commands]
         outputs = [it.communicate()[0] for it in running]
         if any(it.returncode for it in running):
             raise SystemExit(f"the load on {self.name} has failed")
         seen = json.loads(outputs[0])
-        done, refused = ((it["count"] / seen["seconds"], it["p50_ms"], it["p99_ms"])
-                         for it in (seen["done"], seen["refused"]))
-        cpu = [(now - then) / seen["done"]["count"] for now, then in zip(self.cpu_us(), before)]
-        return Measurement(*done, max(cpu), sum(cpu), *refused), seen["sent"]
+        return seen, [(now - then) / seen["done"]["count"] for now, then in zip(self.cpu_us(), before)]
 
 
 class Etcd(System):
@@ -181,6 +189,7 @@ class Aegis(System):
         super().__init__(setting, port, 4 if setting.committee else 3)
         self.name, self.binary, self.data = name, binary, self.folder / "data"
         self.unsent: list[Exchange] = []
+        self.voters = 0
         committee = ["--committee", "--witnesses", "1"] * setting.committee
         subprocess.check_output([binary, "init", "--dir", str(self.data), "--port", str(port), *committee])
         configs, listen = sorted(self.data.glob("node-*/node.toml")), 'listen = "127.0.0.1:%d"'
@@ -198,14 +207,31 @@ class Aegis(System):
         wait_for("a leader", lambda: self.status()["leader"])
         return self.urls[self.status()["leader"] - 1]
 
-    def bench(self, *words: object) -> bytes:
+    def command(self, *words: object) -> bytes:
         operator = self.data / "operator"
         words += ("--endpoint", self.leader(), "--token-file", operator / "admin.token",
                   "--registrar-key", operator / "registrar.pem")
-        run = subprocess.run([self.binary, "-o", "json", "bench", *map(str, words)], capture_output=True)
+        run = subprocess.run([self.binary, "-o", "json", *map(str, words)], capture_output=True)
         if run.returncode:
             raise SystemExit(run.stderr.decode())
         return run.stdout
+
+    def bench(self, *words: object) -> bytes:
+        return self.command("bench", *words)
+
+    def decide(self, voters: int, connections: int, seconds: int) -> tuple[Any, list[float]]:
+        """Like `generate`, for certified decisions. The leader's CPU time comes first."""
+        while self.voters < voters:
+            self.voters += 1
+            name, key = f"voter-{self.voters}", self.folder / "voter.pem"
+            der = base64.b64encode(PKCS8_HEAD + hashlib.sha256(name.encode()).digest()).decode()
+            key.touch(0o600)
+            key.write_text(f"-----BEGIN PRIVATE KEY-----\n{der}\n-----END PRIVATE KEY-----\n")
+            self.command("agent", "register", name, "--type", "human", "--key", key)
+        leader = self.leader()
+        words = [leader.removeprefix("http://"), self.data / "operator/admin.token", voters, connections, seconds]
+        seen, cpu = self.generate([self.setting.generator, "decisions", *map(str, words)])
+        return seen, [cpu.pop(self.urls.index(leader)), *cpu]
 
     def ballots(self, count: int, voters: int) -> list[Exchange]:
         path = self.folder / "ballots"

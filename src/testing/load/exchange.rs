@@ -2,13 +2,14 @@
 
 use std::net::SocketAddr;
 
-use anyhow::{Result, ensure};
+use anyhow::{Result, bail, ensure};
 use bytes::{Buf as _, Bytes};
 use http_body_util::{BodyExt as _, Full};
 use hyper::client::conn::{http1, http2};
-use hyper::header::{CONTENT_TYPE, HOST, TE};
+use hyper::header::{AUTHORIZATION, CONTENT_TYPE, HOST, TE};
 use hyper::{Method, Request, StatusCode, Uri};
 use hyper_util::rt::{TokioExecutor, TokioIo};
+use serde_json::Value;
 use tokio::net::TcpStream;
 
 pub(crate) struct PreparedExchange {
@@ -49,6 +50,22 @@ impl LoadConnection {
         let (sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
         tokio::spawn(connection);
         Ok(Self::Http(sender))
+    }
+
+    /// Reads a path of the API, or posts a body to it. Fails for any answer but a success.
+    pub(crate) async fn ask(&mut self, path: &str, token: Option<&str>, body: Option<&Value>) -> Result<Value> {
+        let Self::Http(sender) = self else { bail!("the API does not speak gRPC") };
+        let method = if body.is_some() { Method::POST } else { Method::GET };
+        let request = Request::builder().method(method).uri(format!("/api/v1/consensus{path}"));
+        let mut request = request.header(HOST, "localhost").header(CONTENT_TYPE, "application/json");
+        if let Some(token) = token {
+            request = request.header(AUTHORIZATION, format!("Bearer {token}"));
+        }
+        sender.ready().await?;
+        let answer = sender.send_request(request.body(body.map(Value::to_string).unwrap_or_default().into())?).await?;
+        let (status, answer) = (answer.status(), answer.into_body().collect().await?.to_bytes());
+        ensure!(status.is_success(), "{path}: {status}, {answer:?}");
+        Ok(serde_json::from_slice(&answer)?)
     }
 
     /// Returns false if the server is too busy, and fails for any other answer than the right one.

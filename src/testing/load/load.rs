@@ -33,14 +33,9 @@ impl LoadPlan {
         let senders = connections.into_iter().map(|it| Arc::clone(&plan).send(it, Arc::clone(&sent), start));
         let answers = JoinSet::from_iter(senders).join_all().await;
         let seconds = start.elapsed().as_secs_f64();
-        let mut answers = answers.into_iter().collect::<Result<Vec<_>>>()?.concat();
-        answers.sort_unstable();
-        let (refused, done) = answers.split_at(answers.partition_point(|(is_done, _)| !is_done));
-        let [refused, done] = [refused, done].map(|all| {
-            let ms =
-                |percent| all.get(all.len() * percent / 100).map_or(0.0, |it: &(_, Duration)| it.1.as_secs_f64() * 1e3);
-            json!({"count": all.len(), "p50_ms": ms(50_usize), "p99_ms": ms(99)})
-        });
+        let answers = answers.into_iter().collect::<Result<Vec<_>>>()?.concat();
+        let [refused, done] = [false, true]
+            .map(|wanted| latencies(answers.iter().filter(|(is_done, _)| *is_done == wanted).map(|it| it.1).collect()));
         Ok(json!({"seconds": seconds, "sent": sent.load(Ordering::Relaxed), "done": done, "refused": refused}))
     }
 
@@ -65,4 +60,10 @@ impl LoadPlan {
             answers.push((is_done, due.elapsed()));
         }
     }
+}
+
+pub(crate) fn latencies(mut times: Vec<Duration>) -> Value {
+    times.sort_unstable();
+    let ms = |percent| times.get(times.len() * percent / 100).map_or(0.0, |it: &Duration| it.as_secs_f64() * 1e3);
+    json!({"count": times.len(), "p50_ms": ms(50_usize), "p99_ms": ms(99)})
 }

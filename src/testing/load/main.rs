@@ -1,5 +1,6 @@
 //! The load generator and the slow link of `benches/compare/run`. The same client loads Aegis and etcd, on one thread.
 
+mod decisions;
 mod exchange;
 mod load;
 mod relay;
@@ -26,8 +27,17 @@ async fn main() -> Result<()> {
             };
             Ok(serde_json::to_writer(std::io::stdout(), &plan.run().await?)?)
         }
+        ["decisions", address, token_file, voters, connections, seconds] => {
+            let load = decisions::DecisionLoad::new(&std::fs::read_to_string(token_file)?, voters.parse()?);
+            let seen = load.run(address.parse()?, connections.parse()?, Duration::from_secs(seconds.parse()?)).await?;
+            Ok(serde_json::to_writer(std::io::stdout(), &seen)?)
+        }
+        ["signatures"] => Ok(serde_json::to_writer(std::io::stdout(), &decisions::signature_costs()?)?),
         _ => bail!(
-            "usage: aegis-load http|grpc ADDRESS FILE CONNECTIONS SECONDS PER_SECOND, or aegis-load relay ROUND_TRIP_MS FROM:TO..."
+            "usage: aegis-load http|grpc ADDRESS FILE CONNECTIONS SECONDS PER_SECOND
+       aegis-load decisions ADDRESS TOKEN_FILE VOTERS CONNECTIONS SECONDS
+       aegis-load signatures
+       aegis-load relay ROUND_TRIP_MS FROM:TO..."
         ),
     }
 }
