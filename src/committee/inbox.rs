@@ -197,6 +197,10 @@ impl Inbox {
         self.wake_if(state.accepted.len() >= UNCOUNTED_MAX);
     }
 
+    pub(crate) fn take_accepted(&self) -> Vec<AcceptedBallot> {
+        self.lock().take_accepted()
+    }
+
     /// Tells the seat that it may have new tasks for joint keys and secret votes.
     pub fn notify_seat_tasks(&self) {
         self.seat_tasks.notify_one();
@@ -301,8 +305,12 @@ impl InboxState {
             || self.stopping
     }
 
-    fn drain(&mut self) -> InboxBatch {
+    fn take_accepted(&mut self) -> Vec<AcceptedBallot> {
         self.accepted_bytes = 0;
+        std::mem::take(&mut self.accepted)
+    }
+
+    fn drain(&mut self) -> InboxBatch {
         let mut batch = InboxBatch {
             messages: Vec::new(),
             notices: Vec::new(),
@@ -310,7 +318,7 @@ impl InboxState {
             refused: std::mem::take(&mut self.refused),
             submitted: std::mem::take(&mut self.submitted),
             ledger_changed: std::mem::take(&mut self.ledger_changed),
-            accepted: std::mem::take(&mut self.accepted),
+            accepted: self.take_accepted(),
             unrecorded: std::mem::take(&mut self.unrecorded),
             behind: std::mem::take(&mut self.behind),
             stopping: self.stopping,

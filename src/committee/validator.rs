@@ -309,6 +309,8 @@ impl ValidatorLoop {
     /// certified. The earlier inputs are then dropped.
     fn read_ledger(&mut self, mut inputs: Vec<Input>) -> Result<Vec<Input>, ValidatorError> {
         let view = self.context.store.view();
+        // The view may have closings whose ballots arrived after the batch. They would be verified again from the disk.
+        self.count(&self.context.inbox.take_accepted())?;
         let to_check = std::mem::take(&mut self.to_check);
         inputs.extend(self.read_closings(&view, to_check)?);
 
@@ -365,6 +367,7 @@ impl ValidatorLoop {
         let key = self.context.key.clone();
         let (disk, records) = (self.context.disk.clone(), self.context.disk.records()?);
         let (validator, effects) = Validator::open(setup, key, &records, disk, self.now())?;
+        let validator = validator.with_signatures(self.context.signatures.clone());
         let low = Ordinal(validator.status().low.0);
         let stable = validator.guard().safety().stable();
         let checkpoint = stable.map(|stable| note(&scope, &record, stable));

@@ -430,6 +430,17 @@ impl Unverified {
     }
 }
 
+/// Returns the statement of an envelope that was verified before, without checking its form again.
+pub fn statement_of_verified(envelope: &[u8]) -> Option<String> {
+    #[derive(Deserialize)]
+    struct Envelope<'a> {
+        payload: &'a str,
+    }
+    let payload = STANDARD.decode(serde_json::from_slice::<Envelope<'_>>(envelope).ok()?.payload).ok()?;
+    let members: PayloadMembers = serde_json::from_slice(&payload).ok()?;
+    Some(Box::<str>::from(members.statement).into())
+}
+
 /// Checks that `text` can be the statement of a certificate: a JSON object in canonical form, with
 /// at most [`STATEMENT_BYTES_MAX`] bytes and [`STATEMENT_DEPTH_MAX`] levels, without JSON numbers,
 /// and without characters beyond U+FFFF in member names.

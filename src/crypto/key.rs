@@ -102,11 +102,18 @@ impl PublicKey {
     /// R = S * B - k * A is in this group too, and its only point of small order is the identity. The result is
     /// therefore the same as that of `verify_strict` in `ed25519-dalek`.
     ///
-    /// AWS-LC takes a quarter less time than `ed25519-dalek`.
+    /// AWS-LC takes a quarter less time than `ed25519-dalek`, except with AVX-512.
     ///
     /// # Errors
     /// [`BadSignature`], without a reason, because the bytes come from an untrusted sender.
     pub fn verify(&self, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
+        if SignatureHint::is_free() {
+            return self.verify_for_batch(message, signature).map(drop);
+        }
+        self.verify_with_aws_lc(message, signature)
+    }
+
+    fn verify_with_aws_lc(&self, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
         if signature.starts_with(&IDENTITY) {
             return Err(BadSignature);
         }

@@ -7,7 +7,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::fingerprint::Fingerprint;
-use crate::key::{BadSignature, PublicKey, SIGNATURE_LEN};
+use crate::key::{BadSignature, PublicKey, SIGNATURE_LEN, SecretKey};
 use crate::secret::{BallotContext, BallotProofError, ChoiceRule, EncryptedBallot, ProofHint, VerifiedBallot};
 
 /// The first part of the fingerprints of secret ballots. Those of signatures begin with a public key, and nobody knows
@@ -33,6 +33,15 @@ impl Signatures {
     /// Uses `signatures` as the cache.
     pub fn of(signatures: Arc<dyn VerifiedSignatures>) -> Self {
         Self(Some(signatures))
+    }
+
+    /// Signs `message`, and caches the signature as verified.
+    pub fn sign(&self, key: &SecretKey, message: &[u8]) -> [u8; SIGNATURE_LEN] {
+        let signature = key.sign(message);
+        if let Some(signatures) = &self.0 {
+            signatures.remember(Fingerprint::of_parts([&key.public().to_bytes(), &signature, message]));
+        }
+        signature
     }
 
     /// Checks that `key` has signed `message`.
@@ -101,7 +110,6 @@ mod tests {
     use std::sync::Mutex;
 
     use super::*;
-    use crate::key::SecretKey;
 
     #[derive(Default)]
     struct Seen(Mutex<BTreeSet<Fingerprint>>);
@@ -134,5 +142,10 @@ mod tests {
             assert_eq!(verified, Err(BadSignature));
         }
         assert_eq!(seen.0.lock().unwrap().len(), 1, "an invalid signature was cached");
+        let own = signatures.sign(&two, b"yes");
+        assert_eq!(signatures.verify(&two.public(), b"no", &own), Err(BadSignature));
+        assert_eq!(seen.0.lock().unwrap().len(), 2);
+        signatures.verify(&two.public(), b"yes", &own).unwrap();
+        assert_eq!(seen.0.lock().unwrap().len(), 2, "the signer's own signature was verified");
     }
 }

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use aegis_crypto::{Committee, SecretKey};
+use aegis_crypto::{Committee, SecretKey, Signatures};
 use thiserror::Error;
 
 use crate::draft::Draft;
@@ -33,6 +33,7 @@ pub trait Disk {
 #[derive(Debug)]
 pub struct Guard<D> {
     key: SecretKey,
+    pub(crate) signatures: Signatures,
     safety: Safety,
     disk: D,
     failed: bool,
@@ -95,7 +96,7 @@ impl<D: Disk> Guard<D> {
         if let Some(new_view) = safety.entered().cloned() {
             disk.accepted(&safety, &Draft::Enter { new_view });
         }
-        Ok(Self { key, safety, disk, failed: false })
+        Ok(Self { key, signatures: Signatures::default(), safety, disk, failed: false })
     }
 
     /// What this seat has signed so far.
@@ -160,7 +161,8 @@ impl<D: Disk> Guard<D> {
             Draft::Commit { proof } => {
                 let (view, sequence) = (proof.view(), proof.sequence());
                 let value = proof.value().without_attachment();
-                let signature = self.sign_bytes(&scope.commit(view, sequence, value.statement()));
+                let bytes = scope.commit(view, sequence, value.statement());
+                let signature = Signature(self.signatures.sign(&self.key, &bytes));
                 Message::Commit(Commit { view, sequence, value, seat, signature })
             }
             Draft::Checkpoint { head } => Message::Checkpoint(Checkpoint {

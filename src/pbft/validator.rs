@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use aegis_crypto::{Committee, SecretKey};
+use aegis_crypto::{Committee, SecretKey, Signatures};
 
 use crate::effect::{ReplicaEffect, To};
 use crate::guard::{Disk, Guard, GuardOpenError, GuardSignError, SignOutcome};
@@ -50,6 +50,13 @@ impl<D: Disk> Validator<D> {
             GuardSignError::Failed => GuardOpenError::Failed,
         })?;
         Ok((validator, effects))
+    }
+
+    /// Caches the seat's own commits in `signatures`, so that its node does not verify them in a certificate.
+    #[must_use]
+    pub fn with_signatures(mut self, signatures: Signatures) -> Self {
+        self.guard.signatures = signatures;
+        self
     }
 
     /// Handles inputs in order. All messages that result from the inputs are written to disk in one write, and then

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use aegis_crypto::key::SignatureHint;
 use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
     Archive, CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot, Refusal, query,
@@ -35,7 +34,7 @@ fn verify(
     (ballot, key): (ReceivedBallot, PublicKey),
 ) -> Result<ReceivedBallot, Problem> {
     let signed = &ballot.signed;
-    let verified = match backend.needs_hints() || SignatureHint::is_free() {
+    let verified = match backend.needs_hints() {
         true => signed.verify_for_others(&key),
         false => signed.verify(&key, &Signatures::default()),
     };

@@ -18,9 +18,11 @@ impl EpochSession {
             }
         }
         let read = self.unrecorded.range_mut(..=self.follower.last_read());
-        for (_, one) in read.filter(|(_, one)| !one.is_compared) {
+        for (ordinal, one) in read.filter(|(_, one)| !one.is_compared) {
             one.is_compared = true;
-            if let Ok(certified) = Statement::parse(one.certificate.statement())
+            let own = self.follower.uncertified(*ordinal).and_then(|closing| closing.request.as_ref());
+            if own.is_none_or(|own| own.value.statement() != one.certificate.statement())
+                && let Ok(certified) = Statement::parse(one.certificate.statement())
                 && query::is_contradicted(view, self.scope.incarnation, &certified)?
             {
                 return Ok(true);

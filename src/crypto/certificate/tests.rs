@@ -101,6 +101,8 @@ fn the_encoding_of_an_envelope_is_stable() {
     assert_eq!((verified.epoch(), verified.view()), (0, VIEW));
     assert_eq!((verified.sequence(), verified.statement()), (SEQUENCE, STATEMENT));
     assert_eq!(format!("{:?}", verified.signers()), "{0, 1, 3}");
+    assert_eq!(statement_of_verified(PYTHON.as_bytes()).as_deref(), Some(STATEMENT));
+    assert_eq!(statement_of_verified(&PYTHON.as_bytes()[1..]), None);
 }
 
 #[test]

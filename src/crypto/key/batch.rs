@@ -25,7 +25,7 @@ static ONE_EIGHTH: LazyLock<Scalar> = LazyLock::new(|| Scalar::from(8_u8).invert
 pub struct SignatureHint(pub(super) [u8; 32]);
 
 impl SignatureHint {
-    /// Returns true if [`PublicKey::verify_for_batch`] is faster than [`PublicKey::verify`], as it is with AVX-512.
+    /// Returns true if [`PublicKey::verify_for_batch`] is the fastest way to verify, as it is with AVX-512.
     #[must_use]
     pub fn is_free() -> bool {
         #[cfg(curve25519_dalek_backend = "avx512")]

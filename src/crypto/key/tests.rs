@@ -191,7 +191,8 @@ mod signatures {
 
     /// Verifies a signature in all three ways, which must agree. The batch also tries the hint that a forger would choose.
     fn verdict(key: &PublicKey, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
-        let single = key.verify(message, signature);
+        let single = key.verify_with_aws_lc(message, signature);
+        assert_eq!(key.verify(message, signature), single);
         let made = key.verify_for_batch(message, signature);
         assert_eq!(made.map(drop), single);
         let r = CompressedEdwardsY(*signature.first_chunk().unwrap()).decompress();

@@ -112,6 +112,9 @@ impl Ledger {
         let statement = statement::statement(archive, &self.trust, ordinal)?.ok_or_else(|| ArchiveError {
             reason: format!("closing {ordinal} has no statement although its epoch is decided"),
         })?;
+        if statement.to_canonical() == certificate.statement() {
+            return Ok(statement);
+        }
         let statement = match Statement::parse(certificate.statement()) {
             Ok(Statement { outcome: Outcome::Contested, objections: Some(objections), .. }) if may_contest => {
                 statement.contested(objections)

@@ -46,9 +46,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use aegis_crypto::certificate::Unverified;
+use aegis_crypto::certificate::statement_of_verified;
 use aegis_crypto::json::present;
-use aegis_crypto::{Certificate, Digest, Hasher, JsonError, JsonLimits, SeatNo, from_slice_strict};
+use aegis_crypto::{Digest, Hasher, JsonError, JsonLimits, SeatNo, from_slice_strict};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
@@ -251,23 +251,20 @@ fn corrupt(ordinal: Ordinal, why: impl fmt::Display) -> ArchiveError {
     ArchiveError { reason: format!("the certificate of closing {ordinal}: {why}") }
 }
 
-/// Reads the certificate of a closing. Its signatures were verified when it was recorded.
-fn recorded(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Unverified>, ArchiveError> {
+/// Reads the text that the certificate of a closing certifies. The certificate was verified when it was recorded.
+fn certified_text(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<String>, ArchiveError> {
     let envelope = archive.get(Table::Certificates, &key::number(ordinal.0))?;
-    let certificate = envelope.map(|envelope| Certificate::parse(&envelope));
-    certificate.transpose().map_err(|error| corrupt(ordinal, error))
+    envelope.map(|it| statement_of_verified(&it).ok_or_else(|| corrupt(ordinal, "it has no statement"))).transpose()
 }
 
 /// Returns the digest of the certified statement about a closing, or `None` without a certificate.
 pub(crate) fn certified_digest(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Digest>, ArchiveError> {
-    let certificate = recorded(archive, ordinal)?;
-    Ok(certificate.map(|certificate| Digest::of(certificate.statement())))
+    Ok(certified_text(archive, ordinal)?.map(Digest::of))
 }
 
 /// Returns the certified statement about a closing, or `None` without a certificate.
 pub(crate) fn certified(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Statement>, ArchiveError> {
-    let certificate = recorded(archive, ordinal)?;
-    let statement = certificate.map(|certificate| Statement::parse(certificate.statement()));
+    let statement = certified_text(archive, ordinal)?.map(|text| Statement::parse(&text));
     statement.transpose().map_err(|error| corrupt(ordinal, error))
 }
 
