@@ -397,7 +397,7 @@ mod signatures {
             .map(u32::to_be_bytes)
             .filter(|message| {
                 let s = nonce + challenge(&r, &mixed, message) * secret;
-                mixed.verify(message, &signature(r, s)).is_ok()
+                mixed.verify_with_aws_lc(message, &signature(r, s)).is_ok()
             })
             .count();
         assert!(0 < held && held < 200, "{held} of 200");

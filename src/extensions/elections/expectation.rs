@@ -1,20 +1,11 @@
-//! What the user knows about an election. A reading that differs is wrong.
+//! Compares a reading with what the user knows about the election.
 
 use std::collections::BTreeSet;
 
 use crate::Election;
 use crate::fault::{FileFault, listed};
 use crate::names::key;
-
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Expectation {
-    /// The number of ballots, including blank ones.
-    pub ballots: Option<u64>,
-    /// All candidates. Each text can have several, with commas between them.
-    pub candidates: Vec<String>,
-    /// The candidates that the user has withdrawn, and need not name again.
-    pub withdrawn: Vec<String>,
-}
+use crate::options::Expectation;
 
 impl Expectation {
     pub const fn is_empty(&self) -> bool {

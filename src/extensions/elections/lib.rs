@@ -45,10 +45,9 @@ use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
 
 use ballots::Ballots;
 pub use candidates::UnknownCandidate;
-pub use expectation::Expectation;
 use fault::FileFault;
 pub use fault::{OfferedReading, UncountableFile};
-pub use options::{CellContent, ReadFlag, ReadOptions, RepeatedVoters};
+pub use options::{CellContent, Expectation, ReadFlag, ReadOptions, RepeatedVoters};
 pub use ranked::{BallotList, FileRanking};
 pub use reading::{FileReading, TableReading};
 

@@ -1,6 +1,15 @@
 //! What the user says about a file.
 
-use crate::Expectation;
+/// What the user knows about an election. A reading that differs is wrong.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Expectation {
+    /// The number of ballots, including blank ones.
+    pub ballots: Option<u64>,
+    /// All candidates. Each text can have several, with commas between them.
+    pub candidates: Vec<String>,
+    /// The candidates that the user has withdrawn, and need not name again.
+    pub withdrawn: Vec<String>,
+}
 
 /// Columns of tables are named by their headings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

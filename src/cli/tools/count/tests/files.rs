@@ -207,7 +207,7 @@ fn an_offer_says_what_it_reads_and_meets_the_expectations() {
         ("rank-words --method ranked-choice --expect-candidates Hall,Park,Pub", None),
         ("flats --method plurality --expect-candidates For,Against", Some("for For with the weight 40")),
         (
-            "points-and-total --method condorcet --expect-candidates Hall,Park,Pub",
+            "points-and-total --method condorcet --cells scores --expect-candidates Hall,Park,Pub",
             Some("for Park, then Hall, then Pub"),
         ),
     ] {
