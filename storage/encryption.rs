@@ -34,7 +34,6 @@ pub enum DiskEncryption {
 
 impl DiskEncryption {
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Disk => "disk",
@@ -45,14 +44,11 @@ impl DiskEncryption {
     }
 
     /// Returns true if the data are certainly encrypted.
-    #[must_use]
     pub const fn is_encrypted(self) -> bool {
         matches!(self, Self::Disk | Self::Folder)
     }
 
     /// Finds out whether an existing folder is encrypted.
-    ///
-    /// # Errors
     /// Fails if the folder or the kernel's information cannot be read.
     pub fn of(dir: &Path) -> io::Result<Self> {
         let found = statx(CWD, dir, AtFlags::empty(), StatxFlags::MNT_ID)?;

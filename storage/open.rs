@@ -257,7 +257,6 @@ impl CheckedFolder {
         Ok(Self { folder, identity, mark })
     }
 
-    #[must_use]
     pub const fn identity(&self) -> &Identity {
         &self.identity
     }

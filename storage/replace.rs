@@ -50,7 +50,6 @@ impl DataReplacement {
     }
 
     /// The empty folder for the new content.
-    #[must_use]
     pub fn incoming(&self) -> PathBuf {
         self.layout.dir.join(INCOMING)
     }
@@ -105,7 +104,6 @@ fn is_interrupted(dir: &Path) -> io::Result<bool> {
 }
 
 /// Returns true if a process has the data folder open.
-#[must_use]
 pub fn is_in_use(dir: &Path) -> bool {
     File::open(Layout::new(dir).lock()).is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
 }

@@ -111,24 +111,20 @@ impl Store {
     }
 
     /// The cluster and the node to which the folder belongs.
-    #[must_use]
     pub fn identity(&self) -> &Identity {
         &self.inner.database.identity
     }
 
-    #[must_use]
     pub fn dir(&self) -> &Path {
         &self.inner.layout.dir
     }
 
     /// Returns true if an operator has set this flag on the node.
-    #[must_use]
     pub fn is_marked(&self, name: &'static str) -> bool {
         self.inner.layout.mark(name).exists()
     }
 
     /// Returns the file that exists while a flag is set.
-    #[must_use]
     pub fn mark_file(&self, name: &'static str) -> PathBuf {
         self.inner.layout.mark(name)
     }
@@ -158,7 +154,6 @@ impl Store {
     }
 
     /// The number of batches of writes that are on disk. No crash or power loss makes it smaller.
-    #[must_use]
     pub fn synced_batches(&self) -> u64 {
         self.inner.queue.lock().synced
     }
@@ -179,7 +174,6 @@ impl Store {
     }
 
     /// The vote of the last [`Store::save_vote`], which may not be durable yet.
-    #[must_use]
     pub fn read_vote(&self) -> Option<Bytes> {
         self.inner.queue.lock().vote.clone()
     }
@@ -243,13 +237,11 @@ impl Store {
     }
 
     /// The committed position of the last [`Store::save_committed`], which may not be on disk yet.
-    #[must_use]
     pub fn read_committed(&self) -> Option<Bytes> {
         self.inner.queue.lock().committed.clone()
     }
 
     /// The first and the last index of the log, and the last purged position.
-    #[must_use]
     pub fn log_bounds(&self) -> LogBounds {
         self.inner.queue.lock().log.bounds()
     }
@@ -266,7 +258,6 @@ impl Store {
     }
 
     /// Returns true if the log is written up to `index`, so [`Store::commit_state`] need not wait for it.
-    #[must_use]
     pub fn is_written(&self, index: u64) -> bool {
         self.inner.queue.is_written(index)
     }
@@ -300,19 +291,16 @@ impl Store {
     }
 
     /// Creates a view of the tables and the applied position, which later writes do not change.
-    #[must_use]
     pub fn view(&self) -> StoreView {
         StoreView::of(self.inner.generation())
     }
 
     /// The latest tables, for applying the next entries.
-    #[must_use]
     pub fn tables(&self) -> LiveTables {
         LiveTables::of(self.inner.generation())
     }
 
     /// The snapshot files of the folder.
-    #[must_use]
     pub fn snapshots(&self) -> &SnapshotDir {
         &self.inner.snapshots
     }
@@ -364,7 +352,6 @@ impl Store {
     }
 
     /// Returns the free bytes that a cleaning needs, if its last attempt has failed for lack of space.
-    #[must_use]
     pub fn space_awaited_by_cleaning(&self) -> Option<u64> {
         self.inner.cleaner.awaited_bytes()
     }
@@ -387,7 +374,6 @@ impl Store {
     }
 
     /// Returns a file that the last [`Store::check_files`] has missed.
-    #[must_use]
     pub fn lost_file(&self) -> Option<PathBuf> {
         self.inner.queue.lock().lost_file.clone()
     }
@@ -404,7 +390,6 @@ impl Store {
 
     /// Returns true if the free space is below the configured minimum, so the node should accept no new work. The
     /// result is at most 100 ms old. This method is cheap enough to be called for every request.
-    #[must_use]
     pub fn is_low_on_space(&self) -> bool {
         self.inner.space.is_low()
     }

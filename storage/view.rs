@@ -60,7 +60,6 @@ impl StoreView {
     }
 
     /// The cluster and the node to which the folder belongs.
-    #[must_use]
     pub fn identity(&self) -> &Identity {
         &self.frozen.borrow_owner().database().identity
     }

@@ -11,7 +11,6 @@ use crate::values::{Decimal, Extensible, Text};
 pub const READ: ApiPath<Advice> = ApiPath::new("/proposals/{id}/advice");
 
 /// Asks for the advice that `agent` may see. A token of an agent takes precedence over `agent`.
-#[must_use]
 pub fn target(proposal: impl std::fmt::Display, agent: Option<impl std::fmt::Display>) -> Target<Advice> {
     READ.of(proposal).with_some("agent", agent)
 }
@@ -263,7 +262,6 @@ impl ForecastScore {
     pub const FORECASTS_MIN: u64 = 10;
 
     /// Returns the reason why forecasts with this score are not shown, if there is one.
-    #[must_use]
     pub fn objection(&self) -> Option<NoForecast> {
         if self.forecasts < Self::FORECASTS_MIN {
             return Some(NoForecast::TooLittleHistory);

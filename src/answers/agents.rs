@@ -196,7 +196,6 @@ impl Default for RecordFigures {
 
 impl Agent {
     /// Describes an agent, with its scores at the time `now`.
-    #[must_use]
     pub fn new(record: AgentRecord, conduct: &ConductRecord, now: LedgerTime) -> Self {
         let (behaviour, accuracy) = conduct.scores(now);
         let more_kids = record.kids().skip(1).collect();
@@ -230,7 +229,6 @@ impl Agent {
         std::iter::once(self.kid).chain(self.more_kids.iter().copied())
     }
 
-    #[must_use]
     pub fn has_role(&self, role: Role) -> bool {
         self.role.as_ref().is_some_and(|own| *own == role)
     }

@@ -39,7 +39,6 @@ pub struct ComparedVoters {
 }
 
 impl ComparedVoters {
-    #[must_use]
     pub fn target<A>(self, path: ApiPath<A>) -> Target<A> {
         path.target()
             .with("proposals", self.proposals)

@@ -126,7 +126,6 @@ pub struct RuledRequest {
 }
 
 impl RuledRequest {
-    #[must_use]
     pub fn new(rule: &ApprovalRuleRecord, electorate: Vec<AgentId>) -> Self {
         let mut named = json!({"name": rule.rule, "version": rule.version});
         if let Some(space) = &rule.space {

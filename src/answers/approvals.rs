@@ -37,7 +37,6 @@ pub enum ApprovalSelection {
 
 impl ApprovalSelection {
     /// The list of the selected approvals.
-    #[must_use]
     pub fn target(self) -> Target<ApprovalList> {
         match self {
             Self::Pending => LIST.target(),
@@ -126,7 +125,6 @@ pub struct ApprovalDetails {
 
 impl ApprovalDetails {
     /// The number of approvals that still count.
-    #[must_use]
     pub fn valid_approvals(&self) -> usize {
         self.approved_by.len().saturating_sub(self.lapsed.len())
     }

@@ -63,7 +63,6 @@ impl AuditLogEntry {
     }
 
     /// Returns true if the entry's hash cannot be computed, since the caller may not read its content.
-    #[must_use]
     pub fn is_withheld(&self) -> bool {
         self.kind == WITHHELD
     }

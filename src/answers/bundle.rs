@@ -159,9 +159,7 @@ pub enum BundleTextError {
 
 impl Bundle {
     /// Parses a bundle without verifying anything in it. The length is not limited: the caller must limit it.
-    ///
-    /// # Errors
-    /// The text is not a bundle of this version.
+    /// Fails if the text is not a bundle of this version.
     pub fn parse(text: &[u8]) -> Result<Self, BundleTextError> {
         let limits = Limits { depth: DEPTH_MAX, bytes: usize::MAX };
         let bundle: Self = json::from_slice_strict(text, limits).map_err(BundleTextError::Json)?;
@@ -173,13 +171,11 @@ impl Bundle {
     }
 
     /// The cluster id: SHA-256 of the genesis document.
-    #[must_use]
     pub fn cluster_id(&self) -> Digest {
         Digest::of(&self.genesis)
     }
 
     /// The terms for a recount of `proposal`, or `None` if voting never opened.
-    #[must_use]
     pub fn recount_terms(&self, proposal: ProposalNo, document: &Document) -> Option<RecountTerms> {
         let terms = self.terms.as_ref()?;
         Some(RecountTerms {
@@ -380,7 +376,6 @@ impl BundleTerms {
     }
 
     /// Converts the terms to the ledger's type. The counting settings are only in the document.
-    #[must_use]
     pub fn frozen(&self, document: &Document) -> FrozenTerms {
         let tally_version = opening_tally_version(self.tally_version);
         let frozen = FrozenTerms {
@@ -459,7 +454,6 @@ impl From<Elector> for BundleElector {
 
 impl BundleElector {
     /// Converts the elector to the ledger's type.
-    #[must_use]
     pub fn elector(&self) -> Elector {
         let power = Ppb(self.power_ppb);
         Elector::of_bundle(self.id.clone(), power, self.credits, self.delegate)
@@ -496,7 +490,6 @@ pub struct BundleOmission {
 
 impl BundleKey {
     /// The key with its attestation and proof. Once they are verified, these two statements prove who owns the key.
-    #[must_use]
     pub fn bound(&self) -> BoundKey<'_> {
         BoundKey { key: &self.public_key, attestation: self.attestation.as_deref(), proof: self.proof.as_deref() }
     }
@@ -559,7 +552,6 @@ pub struct BundleEvidence {
 impl BundleEvidence {
     /// Converts the evidence to the ledger's type. A bundle numbers the ballots of each round from 1, as if earlier
     /// rounds had no ballots.
-    #[must_use]
     pub fn record(&self, proposal: ProposalNo) -> (AgentId, EvidenceRecord) {
         let record = EvidenceRecord {
             kind: self.kind,

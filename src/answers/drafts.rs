@@ -107,7 +107,6 @@ impl Draft {
     }
 
     /// Returns the proposal's `metadata.draft`: the draft's id, and its editors with the owner first.
-    #[must_use]
     pub fn metadata(&self) -> Value {
         let editors: Vec<_> = [&self.owner].into_iter().chain(&self.editors).collect();
         json!({"id": self.id, "editors": editors})

@@ -128,7 +128,6 @@ pub enum ErasureStatus {
 }
 
 impl Erasure {
-    #[must_use]
     pub fn new(no: ErasureNo, record: &ErasureRecord) -> Self {
         let (ballots, space_id) = match record.subject.clone() {
             ErasureSubject::Ballots(OldBallots { space, first, last, export }) => {

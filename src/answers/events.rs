@@ -81,7 +81,6 @@ macro_rules! events {
             },
         }
 
-        #[must_use]
         pub fn event_types() -> Vec<EventDescription> {
             vec![$(EventDescription {
                 name: $name,
@@ -93,7 +92,6 @@ macro_rules! events {
 
         impl EventDetails {
             /// The event's `type` in JSON.
-            #[must_use]
             pub fn name(&self) -> &str {
                 match self {
                     $(Self::$variant { .. } => $name,)+

@@ -47,14 +47,12 @@ pub struct Manifest(pub BTreeMap<String, Digest>);
 
 impl Manifest {
     /// The text, in the format of `sha256sum`.
-    #[must_use]
     pub fn text(&self) -> String {
         let lines = self.0.iter();
         lines.map(|(name, digest)| format!("{digest}  {name}\n")).collect()
     }
 
     /// Accepts only the text that [`Self::text`] writes.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let entry = |line: &str| {
             let (digest, name) = line.split_once("  ")?;
@@ -65,7 +63,6 @@ impl Manifest {
     }
 
     /// Describes the first file in which `found` differs from this manifest.
-    #[must_use]
     pub fn difference(&self, found: &Self) -> Option<String> {
         let mut names = self.0.keys().chain(found.0.keys());
         let name = names.find(|name| self.0.get(*name) != found.0.get(*name))?;
@@ -79,26 +76,22 @@ impl Manifest {
 }
 
 /// Returns the path of a proposal's file in the folder.
-#[must_use]
 pub fn of_proposal(proposal: ProposalNo, file: &str) -> String {
     format!("{PROPOSALS}/{proposal}/{file}")
 }
 
 /// Returns the path of a closing's proof, without the end of its name. After a restore, an ordinal can be used again,
 /// but not with the same log index.
-#[must_use]
 pub fn of_closing(proposal: ProposalNo, ordinal: u64, index: u64) -> String {
     of_proposal(proposal, &format!("{ordinal}-{index}"))
 }
 
 /// Returns the path of a decision's proof. `end` is [`BUNDLE`] or [`CERTIFICATE`].
-#[must_use]
 pub fn proof_name(listed: &Decision, end: &str) -> String {
     of_closing(*listed.proposal_id, listed.ordinal, listed.index) + end
 }
 
 /// Returns the files that a proposal has only sometimes, each with the request for its content.
-#[must_use]
 pub fn follow_ups(proposal: ProposalNo) -> [(String, Target<Raw>); 3] {
     [
         ("appeal.json", governance::APPEAL.of(proposal).unparsed()),

@@ -47,7 +47,6 @@ pub struct PolicyInForce {
 }
 
 impl PolicyInForce {
-    #[must_use]
     pub fn new(record: &PolicyRecord, categories: Vec<Category>) -> Self {
         Self {
             policy: record.policy.clone(),
@@ -109,7 +108,6 @@ impl PolicyList {
     }
 
     /// Returns the policy of a category: the choice of the space, or else that of the cluster.
-    #[must_use]
     pub fn into_policy_of(self, category: Category, space: Option<&Space>) -> Option<Policy> {
         let chosen = space.and_then(|space| space.policies.get(&category.into()));
         let used = self.policies.into_iter().chain(self.record_policies).find(|used| match chosen {
@@ -137,7 +135,6 @@ pub struct Setting<T> {
 }
 
 impl<T> Setting<T> {
-    #[must_use]
     pub fn new(name: Name, record: SettingRecord<T>) -> Self {
         Self { name, value: record.value, since: Time(record.since), proposal_id: Text(record.proposal) }
     }
@@ -205,7 +202,6 @@ pub struct Evidence {
 }
 
 impl Evidence {
-    #[must_use]
     pub fn new(agent: AgentId, record: EvidenceRecord) -> Self {
         Self {
             agent,
@@ -248,7 +244,6 @@ pub struct ProposalElector {
 }
 
 impl ProposalElector {
-    #[must_use]
     pub fn new(elector: &Elector, status: Standing, delegate: Option<AgentId>) -> Self {
         Self {
             agent_id: elector.id.clone(),
@@ -316,7 +311,6 @@ pub struct DecidedAppeal {
 }
 
 impl Appeal {
-    #[must_use]
     pub fn new(record: AppealRecord, (appellants_total, appellants_needed): (u64, Option<u64>)) -> Self {
         let appellants = record.appellants.into_iter();
         Self {

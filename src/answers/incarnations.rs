@@ -20,7 +20,6 @@ impl<'a> Incarnations<'a> {
 
     /// Returns true if a restore has ended this incarnation. The statement must be valid for the keys of its own nodes, so one
     /// node cannot make that up.
-    #[must_use]
     pub fn is_ended(&self, incarnation: u64) -> bool {
         let judges = self.judges(incarnation);
         let ends = |statement: &Succession| {
@@ -30,7 +29,6 @@ impl<'a> Incarnations<'a> {
     }
 
     /// Returns the incarnations that may be the cluster's. If there are several, nothing may be written to any of them.
-    #[must_use]
     pub fn current(&self) -> BTreeSet<u64> {
         let mut left = BTreeSet::from_iter(self.0.keys().copied());
         let mut prefer = |is_better: &dyn Fn(u64) -> bool| {

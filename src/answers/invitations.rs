@@ -91,7 +91,6 @@ impl InvitationEntry {
 
 impl AgentInvitations {
     /// Describes the invitations at the time `now`.
-    #[must_use]
     pub fn new(record: InvitationsRecord, now: LedgerTime) -> Self {
         let invitations = record.invitations.into_iter();
         Self {
@@ -101,7 +100,6 @@ impl AgentInvitations {
     }
 
     /// The invitation with which the agent has joined.
-    #[must_use]
     pub fn joined_with(&self) -> Option<&InvitationEntry> {
         self.invitations.iter().find(|invitation| {
             invitation.purpose == InvitationPurpose::Join && invitation.state == InvitationState::Used
@@ -109,7 +107,6 @@ impl AgentInvitations {
     }
 
     /// Whether the latest invitation was one to join, and was revoked.
-    #[must_use]
     pub fn is_revoked(&self) -> bool {
         self.invitations
             .last()
@@ -124,7 +121,6 @@ impl AgentInvitations {
     }
 
     /// The replacement whose key does not work yet, and which the agent can refuse.
-    #[must_use]
     pub fn open_replacement(&self) -> Option<&InvitationEntry> {
         self.replacements().find(|invitation| invitation.state == InvitationState::Open)
     }

@@ -53,14 +53,12 @@ pub struct Logo {
 
 impl Looks {
     /// Returns the space's own look, which for `default` is the cluster's.
-    #[must_use]
     pub fn into_own(self) -> Look {
         self.space.unwrap_or(self.cluster)
     }
 }
 
 impl Look {
-    #[must_use]
     pub fn new(space: Name, record: LookRecord) -> Self {
         Self {
             space,

@@ -60,7 +60,6 @@ pub struct RulesAnswer {
 }
 
 impl RulesAnswer {
-    #[must_use]
     pub const fn new(rules: MeetingRules, adopted_by: ProposalNo) -> Self {
         Self {
             adopted_by: Text(adopted_by),
@@ -74,7 +73,6 @@ impl RulesAnswer {
         }
     }
 
-    #[must_use]
     pub const fn rules(&self) -> MeetingRules {
         MeetingRules {
             notice_days: self.notice_days,
@@ -188,7 +186,6 @@ pub struct NoticeAnswer {
 
 impl MeetingAnswer {
     /// Returns the texts of the agenda that come before the votes, and those after them.
-    #[must_use]
     pub fn agenda_texts(&self) -> (&[String], &[String]) {
         self.notice.as_ref().map_or((&[], &[]), |it| it.agenda.split_at(it.agenda.len().saturating_sub(it.after_votes)))
     }
@@ -454,7 +451,6 @@ pub struct MeetingPlanned {
 
 impl ProposalCore {
     /// Returns the motion whose wording this proposal decides, if it is an amendment.
-    #[must_use]
     pub fn amended_motion(&self) -> Option<ProposalNo> {
         let metadata: serde_json::Value = serde_json::from_str(self.metadata.as_ref()?.get()).ok()?;
         let settings = Some(&metadata["aegis"]).filter(|it| it["amendment"].is_null())?;
@@ -464,7 +460,6 @@ impl ProposalCore {
 
 impl ItemAnswer {
     /// Like [`ProposalCore::amended_motion`].
-    #[must_use]
     pub fn amended_motion(&self) -> Option<ProposalNo> {
         self.amends.filter(|_| self.amendment.is_none()).map(|it| it.0)
     }

@@ -25,7 +25,6 @@ pub enum OutcomeGrouping {
 impl OutcomeGrouping {
     pub const ALL: [Self; 3] = [Self::Category, Self::Rule, Self::Author];
 
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Category => "category",
@@ -34,7 +33,6 @@ impl OutcomeGrouping {
         }
     }
 
-    #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|it| it.as_str() == name)
     }

@@ -29,24 +29,20 @@ impl<A> Clone for ApiPath<A> {
 impl<A> Copy for ApiPath<A> {}
 
 impl<A> ApiPath<A> {
-    #[must_use]
     pub const fn new(template: &'static str) -> Self {
         Self { template, answer: PhantomData }
     }
 
-    #[must_use]
     pub const fn template(self) -> &'static str {
         self.template
     }
 
     /// The target of a path that has no placeholder.
-    #[must_use]
     pub fn target(self) -> Target<A> {
         Target { text: self.template.to_owned(), answer: PhantomData }
     }
 
     /// Puts `id` in the place of the path's placeholder.
-    #[must_use]
     pub fn of(self, id: impl Display) -> Target<A> {
         let parts = self.template.split_once('{');
         let parts = parts.and_then(|(before, rest)| Some((before, rest.split_once('}')?.1)));
@@ -88,7 +84,6 @@ impl<A> Target<A> {
     }
 
     /// The same request, for a reader that only passes the answer's bytes on.
-    #[must_use]
     pub fn unparsed(self) -> Target<Raw> {
         Target { text: self.text, answer: PhantomData }
     }
@@ -99,12 +94,10 @@ impl<A> Target<A> {
         self.with("consistency", "stale")
     }
 
-    #[must_use]
     pub fn is_stale(&self) -> bool {
         self.text.split(['?', '&']).any(|parameter| parameter == "consistency=stale")
     }
 
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.text
     }
@@ -113,7 +106,6 @@ impl<A> Target<A> {
 impl Target<Raw> {
     /// A path and query below [`BASE`] that are only known at run time, for example from the OpenAPI document. They
     /// must be percent-encoded already.
-    #[must_use]
     pub const fn raw(text: String) -> Self {
         Self { text, answer: PhantomData }
     }

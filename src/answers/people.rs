@@ -48,7 +48,6 @@ pub struct NamedAgent {
 
 impl NamedAgent {
     /// The name as plain text, with its distinction if it has one.
-    #[must_use]
     pub fn label(&self) -> String {
         match &self.distinction {
             Some(distinction) => format!("{} ({distinction})", self.name),

@@ -69,7 +69,6 @@ pub struct ProblemDocument {
 
 impl ProblemDocument {
     /// Whether the write that got this answer may take effect. Proxies and older nodes do not say so.
-    #[must_use]
     pub fn leaves_write_open(&self) -> bool {
         let guess = || matches!(self.status, 500 | 502 | 504) || self.reason.as_deref() == Some("ballot_held");
         self.may_take_effect.unwrap_or_else(guess)

@@ -56,19 +56,16 @@ pub struct ProposalQuery<'q> {
 
 impl ProposalQuery<'_> {
     /// Selects the proposals with one status.
-    #[must_use]
     pub fn of_status(status: Status) -> Self {
         Self { status: Some(status.as_str()), ..Self::default() }
     }
 
     /// Selects the proposals of one type.
-    #[must_use]
     pub fn of_type(kind: ProposalType) -> Self {
         Self { r#type: Some(kind.as_str()), ..Self::default() }
     }
 
     /// The first page, with `limit` proposals at most.
-    #[must_use]
     pub fn target(&self, limit: usize) -> Target<ProposalList> {
         LIST.target()
             .with("limit", limit)
@@ -109,7 +106,6 @@ impl Deref for Proposal {
 
 impl Proposal {
     /// Returns true if ballots can be cast now. A secret vote has the status `voting` until it is decrypted.
-    #[must_use]
     pub fn takes_ballots(&self) -> bool {
         let round = self.state.secret_round.as_ref();
         self.status == Status::Voting && round.is_none_or(|round| round.stage == SecretRoundStage::Open)
@@ -197,7 +193,6 @@ pub struct ProposalCore {
 impl ProposalCore {
     /// Returns true if the texts, content, options and electors of this answer are those of the document. The category, the
     /// method and the voting period are not compared.
-    #[must_use]
     pub fn is_of(&self, document: &[u8]) -> bool {
         type Json<'a> = Option<&'a RawValue>;
         #[derive(Deserialize)]
@@ -243,13 +238,11 @@ impl ProposalCore {
     }
 
     /// The options as the author has listed them. Empty if the vote is between for and against.
-    #[must_use]
     pub fn options(&self) -> &[DocumentOption] {
         self.options.as_deref().unwrap_or_default()
     }
 
     /// The currency of the budget and of the costs, if the author has named one.
-    #[must_use]
     pub fn currency(&self) -> Option<String> {
         #[derive(Deserialize)]
         struct Budget {
@@ -260,7 +253,6 @@ impl ProposalCore {
     }
 
     /// Returns true if the author has named or filtered the electors. Approvers do not count as electors here.
-    #[must_use]
     pub fn has_chosen_electors(&self) -> bool {
         self.electorate.is_some() && self.r#type != ProposalType::Approval
     }
@@ -275,7 +267,6 @@ pub enum DocumentOption {
 }
 
 impl DocumentOption {
-    #[must_use]
     pub fn id(&self) -> &str {
         let (Self::Named(id) | Self::Costly { id, .. }) = self;
         id.as_str()
@@ -429,26 +420,22 @@ impl From<&TruthRecord> for Truth {
 
 impl ProposalState {
     /// The number of options that win.
-    #[must_use]
     pub fn seats(&self) -> u32 {
         self.counting.as_ref().map_or(1, |counting| counting.seats)
     }
 
     /// The greatest number of options that a ballot can approve.
-    #[must_use]
     pub fn choose(&self) -> Option<u32> {
         self.counting.as_ref()?.choose
     }
 
     /// Returns the id of the meeting that votes on the proposal.
-    #[must_use]
     pub fn meeting(&self) -> Option<Digest> {
         self.counting.as_ref()?.meeting
     }
 }
 
 impl ProposalState {
-    #[must_use]
     pub fn new(view: &ProposalView, carried: bool) -> Self {
         let record = &view.record;
         let frozen = record.frozen.as_ref();

@@ -86,7 +86,6 @@ impl RemedyCommand<'_> {
     pub const ZONE: &'static str = "ZONE";
 
     /// Returns the command without backticks.
-    #[must_use]
     pub fn line(&self) -> String {
         match *self {
             Self::AddNode { id, host, zone, standby } => {
@@ -146,7 +145,6 @@ impl fmt::Display for RemedyCommand<'_> {
 }
 
 /// Quotes a word for a shell.
-#[must_use]
 pub fn quoted(word: &str) -> String {
     let plain = |char: char| char.is_ascii_alphanumeric() || "-_./:,=@%+".contains(char);
     if !word.is_empty() && word.chars().all(plain) {

@@ -148,7 +148,6 @@ pub struct ProposalResults {
 
 impl ProposalResults {
     /// Creates the answer from a proposal and the terms that were fixed when its voting opened.
-    #[must_use]
     pub fn new(
         view: &ProposalView,
         frozen: &FrozenTerms,
@@ -215,13 +214,11 @@ impl ProposalResults {
     }
 
     /// The number of options that win.
-    #[must_use]
     pub fn seats(&self) -> u32 {
         self.counting.as_ref().map_or(1, |counting| counting.seats)
     }
 
     /// The greatest number of options that a ballot can approve.
-    #[must_use]
     pub fn choose(&self) -> Option<u32> {
         self.counting.as_ref()?.choose
     }
@@ -272,7 +269,6 @@ pub struct Counting {
 
 impl Counting {
     /// Returns `None` if all settings have their defaults.
-    #[must_use]
     pub fn of(settings: &CountingSettings) -> Option<Self> {
         (!settings.is_default()).then(|| Self {
             seats: settings.seats,
@@ -421,7 +417,6 @@ pub struct Round {
 }
 
 impl Round {
-    #[must_use]
     pub fn new(round: &RoundRecord, closing: &ClosingRecord, certified: bool, omitted: Vec<Omission>) -> Self {
         Self {
             round: closing.round,
@@ -451,7 +446,6 @@ pub struct Omission {
 }
 
 impl Omission {
-    #[must_use]
     pub fn new(ballot: OmittedBallot, voter: AgentId) -> Self {
         Self { seat: ballot.seat.0, voter, signature: ballot.jws }
     }
@@ -498,7 +492,6 @@ pub struct Decision {
 }
 
 impl Decision {
-    #[must_use]
     pub fn new(ordinal: Ordinal, closing: &ClosingRecord, title: String, certified: bool) -> Self {
         Self {
             ordinal: ordinal.0,

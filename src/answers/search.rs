@@ -29,7 +29,6 @@ pub struct SearchQuery<'q> {
 }
 
 impl SearchQuery<'_> {
-    #[must_use]
     pub fn target(&self) -> Target<SearchResults> {
         SEARCH
             .target()

@@ -97,7 +97,6 @@ pub struct SignerAnswer {
 }
 
 impl SignerAnswer {
-    /// # Errors
     /// Fails if the signer has a kind or a setting that only a newer version knows.
     pub fn parsed_definition(&self) -> serde_json::Result<SignerDefinition> {
         serde_json::from_str(self.definition.get())

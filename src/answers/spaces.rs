@@ -105,7 +105,6 @@ impl Space {
     }
 
     /// Describes a space at the time `now`, and leaves `deletion` empty.
-    #[must_use]
     pub fn new(space: SpaceRecord, title: Option<String>, open_proposals: u32, now: LedgerTime) -> Self {
         let ballots_today = space.ballots_on_day_of(now);
         let policies = space.policies.into_iter();

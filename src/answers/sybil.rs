@@ -26,7 +26,6 @@ pub struct NewcomerQuery<'q> {
 }
 
 impl NewcomerQuery<'_> {
-    #[must_use]
     pub fn target(&self) -> Target<NewcomerGroups> {
         NEWCOMERS
             .target()

@@ -1,7 +1,6 @@
 //! Makes texts that other people have written safe to print on a terminal.
 
 /// Replaces all characters that could control the terminal. Use it for every text from a node or a file.
-#[must_use]
 pub fn plain(text: &str) -> String {
     text.chars().map(|char| if commands(char) { '\u{fffd}' } else { char }).collect()
 }

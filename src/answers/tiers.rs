@@ -79,7 +79,6 @@ pub struct TierOfProposal {
 }
 
 impl TierSetAnswer {
-    #[must_use]
     pub fn new(set: TierSet, earlier: Option<u64>, requires_open_votes: bool) -> Self {
         Self {
             name: set.name,

@@ -83,7 +83,6 @@ pub struct Token {
 
 impl Token {
     /// Describes a token at the time `now`.
-    #[must_use]
     pub fn new(no: TokenNo, record: TokenRecord, now: LedgerTime) -> Self {
         let is_good = record.is_valid_at(now);
         let (agent_id, role) = match record.grant.holder {

@@ -48,7 +48,6 @@ pub struct Time(pub LedgerTime);
 
 impl Time {
     /// Converts the time. Times after the year 9999 become the latest [`Timestamp`].
-    #[must_use]
     pub fn timestamp(self) -> Timestamp {
         let milliseconds = i64::try_from(self.0.0).unwrap_or(i64::MAX);
         Timestamp::from_millisecond(milliseconds).unwrap_or(Timestamp::MAX)
@@ -105,7 +104,6 @@ pub enum Extensible<T> {
 }
 
 impl<T: Copy> Extensible<T> {
-    #[must_use]
     pub const fn known(&self) -> Option<T> {
         match self {
             Self::Known(word) => Some(*word),

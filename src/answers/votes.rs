@@ -251,7 +251,6 @@ impl From<BodyReport> for BodyDecision {
 }
 
 impl VoteEntry {
-    #[must_use]
     pub fn new(vote: VoteId, record: BallotRecord, said: Option<BallotAnswer>, justification: Option<String>) -> Self {
         let hidden = record.is_hidden();
         let reason = justification.as_deref();
@@ -347,20 +346,17 @@ pub struct OpenVote {
 
 impl OpenVote {
     /// Returns true if this is no approval, and the agent has not voted.
-    #[must_use]
     pub fn awaits_agent(&self) -> bool {
         let is_approval = self.proposal.r#type == ProposalType::Approval;
         self.vote.is_none() && !is_approval
     }
 
     /// Returns true if the vote [awaits the agent](Self::awaits_agent), and the agent has no delegate.
-    #[must_use]
     pub fn depends_on_agent(&self) -> bool {
         self.awaits_agent() && self.delegate.is_none()
     }
 
     /// An open vote, as a reader sees it who does not take part.
-    #[must_use]
     pub const fn without_reader(proposal: Proposal) -> Self {
         Self { proposal, delegate: None, vote: None }
     }
@@ -396,7 +392,6 @@ pub struct CountedVote {
 }
 
 impl CountedVote {
-    #[must_use]
     pub fn new(counted: &CountedBallot, proof: Vec<Digest>) -> Self {
         Self { closing: counted.closing.0, index: counted.index, size: counted.size, root: counted.root, proof }
     }

@@ -93,9 +93,7 @@ pub trait Backend: Send + Sync + 'static {
 
     /// The stored proofs against validators that contradicted themselves. They are read from the disk, so do not call
     /// this method on a thread that serves connections.
-    ///
-    /// # Errors
-    /// The disk could not be read.
+    /// Fails if the disk could not be read.
     fn contradictions(&self) -> Result<Vec<Contradiction>, ArchiveError>;
 
     /// The members as the leader sees them. A node that does not lead asks the leader.

@@ -44,9 +44,7 @@ pub struct NoRandomness(#[from] getrandom::Error);
 impl Edge {
     /// Creates the API of a node. It runs until `stop` is cancelled. If the process records metrics, install the
     /// recorder first.
-    ///
-    /// # Errors
-    /// The operating system provides no random bytes for request ids.
+    /// Fails if the operating system provides no random bytes for request ids.
     pub fn new(
         backend: Arc<dyn Backend>,
         settings: ApiSettings,

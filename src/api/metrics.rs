@@ -39,7 +39,6 @@ fn labels<'v>(pairs: impl IntoIterator<Item = (&'static str, &'v str)>) -> Vec<L
 macro_rules! series {
     ($($kind:ident: $handle:ident,)+) => {$(
         impl $kind {
-            #[must_use]
             pub const fn name(&self) -> &'static str {
                 self.name
             }
@@ -369,7 +368,6 @@ pub struct Exporter(PrometheusHandle);
 
 impl Exporter {
     /// All metrics in Prometheus' text format.
-    #[must_use]
     pub fn render(&self) -> String {
         let text = self.0.render();
         let lines = text.split_inclusive('\n');
@@ -389,9 +387,7 @@ pub struct RecorderError(#[from] BuildError);
 
 /// Installs the process's recorder and describes all metrics. Call this before creating any handle, since earlier
 /// handles record nothing.
-///
-/// # Errors
-/// A recorder was installed before.
+/// Fails if a recorder was installed before.
 pub fn install() -> Result<Exporter, RecorderError> {
     let handle = builder()?.install_recorder()?;
     describe();

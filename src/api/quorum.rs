@@ -37,7 +37,6 @@ pub struct Quorum {
 
 /// Predicts the result of a change from the leader's view of the members. Members count as answering unless they are
 /// known to be silent.
-#[must_use]
 pub fn outlook(members: &[Member], change: VoterChange) -> QuorumOutlook {
     let will_vote = |member: &Member| match change {
         VoterChange::Promote(node) => member.votes() || member.id == node,

@@ -44,7 +44,6 @@ pub struct ApiSettings {
 
 impl ApiSettings {
     /// The default settings, with this administrator's token.
-    #[must_use]
     pub fn new(admin_token_sha256: Digest) -> Self {
         Self {
             admin_token_sha256,

@@ -37,7 +37,6 @@ use terminal::console::Console;
 use terminal::failure::{Exit, Failure};
 
 /// Runs the command that this process was started with.
-#[must_use]
 pub fn main() -> ExitCode {
     // This must come before anything that could create a TLS configuration.
     if rustls::crypto::aws_lc_rs::default_provider().install_default().is_err() {

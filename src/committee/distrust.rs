@@ -36,7 +36,6 @@ impl LeaderFault {
     pub const ALL: [Self; 4] = [Self::DropsBallots, Self::ClosesNothing, Self::StampsAhead, Self::WrongTables];
 
     /// The name in metrics, logs and API responses.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::DropsBallots => "drops_ballots",
@@ -120,13 +119,11 @@ impl DistrustedNodes {
     }
 
     /// Returns true if the node may not lead.
-    #[must_use]
     pub fn contains(&self, node: NodeId) -> bool {
         self.read().contains_key(&node)
     }
 
     /// The nodes that may not lead, with the fault of each.
-    #[must_use]
     pub fn nodes(&self) -> BTreeMap<NodeId, LeaderFault> {
         self.read().clone()
     }

@@ -80,7 +80,6 @@ impl BallotForwarder {
     ///
     /// # Panics
     /// Panics outside a tokio runtime.
-    #[must_use]
     pub fn start(config: BallotForwarderConfig) -> Self {
         let queue = Arc::new(EntryQueue::default());
         let runtime = Handle::current();

@@ -22,7 +22,6 @@ impl GateState {
 
 impl SigningGate {
     /// The gate stays closed until [`Self::set_remembers`] opens it.
-    #[must_use]
     pub const fn new(epoch_min: Option<u64>) -> Self {
         Self(RwLock::new(GateState { trusted_from: epoch_min, remembers: false }))
     }

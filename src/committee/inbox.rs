@@ -152,7 +152,6 @@ pub struct Inbox {
 
 impl Inbox {
     /// Creates an inbox that drops all messages until a validator starts with it.
-    #[must_use]
     pub fn closed() -> Self {
         let state = Mutex::new(InboxState { stopping: true, ..InboxState::default() });
         Self { state, filled: Condvar::new(), seat_tasks: Notify::new(), created_at: Instant::now() }

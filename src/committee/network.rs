@@ -74,7 +74,6 @@ struct InProcessReceiver {
 
 impl InProcess {
     /// Returns the networks of the validators with these inboxes, in the same order.
-    #[must_use]
     pub fn of(validators: Vec<(Arc<Inbox>, Arc<dyn ValidatorObserver>)>) -> Vec<Self> {
         let numbers = (1..).filter_map(NodeId::new);
         let all: Arc<[_]> = numbers

@@ -26,7 +26,6 @@ impl Dropped {
     pub const ALL: [Self; 5] = [Self::Flood, Self::Malformed, Self::OtherScope, Self::Invalid, Self::Unsent];
 
     /// The name in metrics.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Flood => "flood",

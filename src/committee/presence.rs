@@ -35,7 +35,6 @@ impl PresenceChallenge {
     }
 
     /// Returns the key that has answered this challenge.
-    #[must_use]
     pub fn verify(&self, presence: &SeatPresence) -> Option<PublicKey> {
         let (key, signature) = (PublicKey::from_bytes(&presence.key).ok()?, presence.signature.as_slice());
         key.verify(&self.signed_bytes(presence.epoch, presence.view), signature.try_into().ok()?).ok()?;

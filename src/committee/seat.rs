@@ -102,8 +102,6 @@ pub struct SeatHandle {
 
 impl CommitteeSeat {
     /// Starts the validator's thread. Messages are sent on the current tokio runtime.
-    ///
-    /// # Errors
     /// Fails if the thread cannot be started, or if the store has the records of another arrangement of seats.
     ///
     /// # Panics
@@ -186,7 +184,6 @@ impl CommitteeSeat {
         })
     }
 
-    #[must_use]
     pub fn seat_handle(&self) -> SeatHandle {
         SeatHandle {
             key: self.key.clone(),
@@ -225,13 +222,11 @@ async fn failure(ends: &mut SeatEnds) -> Option<String> {
 
 impl SeatHandle {
     /// Receives the protocol messages of another validator.
-    #[must_use]
     pub fn receive(&self, from: Peer, input: FrameStream) -> FrameStream {
         self.receive_with(from, input, Inbox::push)
     }
 
     /// Receives the notices of a node.
-    #[must_use]
     pub fn receive_notices(&self, from: Peer, input: FrameStream) -> FrameStream {
         self.receive_with(from, input, Inbox::push_notice)
     }
@@ -242,19 +237,16 @@ impl SeatHandle {
     }
 
     /// The validator's status; `None` if its key has no seat in the epoch.
-    #[must_use]
     pub fn status(&self) -> Option<ValidatorStatus> {
         self.status.borrow().clone()
     }
 
     /// Returns the seat's key, if the validator would sign a result now.
-    #[must_use]
     pub fn signing_key(&self) -> Option<PublicKey> {
         self.status.borrow().as_ref().map(|_| self.key.public())
     }
 
     /// Returns `None` unless the validator would sign a result now.
-    #[must_use]
     pub fn prove_presence(&self, challenge: &PresenceChallenge) -> Option<SeatPresence> {
         self.status().map(|own| challenge.answer(&self.key, own.epoch, own.status.view.0))
     }

@@ -112,7 +112,6 @@ fn blank() -> Config {
 impl Config {
     /// Returns the settings that matter to other nodes: those that differ from their defaults, and all files and
     /// addresses. They contain no secret.
-    #[must_use]
     pub fn settings(&self) -> Settings {
         let (mut settings, defaults) = (self.values(), blank().values());
         settings.retain(|key, value| match scope(key) {
@@ -124,7 +123,6 @@ impl Config {
     }
 
     /// Returns a number that differs for almost any two tokens of the administrator. It is too short to find a token.
-    #[must_use]
     pub fn admin_token_check(&self) -> u16 {
         let digest = Digest::of(self.cluster.admin_token_sha256.as_bytes());
         let [first, second, ..] = *digest.as_bytes();
@@ -132,7 +130,6 @@ impl Config {
     }
 
     /// Replaces values by these settings. Returns `None` if a key is unknown, or if a value has the wrong type.
-    #[must_use]
     pub fn with_settings(&self, settings: &Settings) -> Option<Self> {
         let mut sections = serde_json::to_value(self).ok()?;
         for (key, value) in settings {
@@ -146,7 +143,6 @@ impl Config {
         Some(config)
     }
 
-    #[must_use]
     pub fn differing_keys(&self, other: &Self) -> BTreeSet<String> {
         let (own, other) = (self.values(), other.values());
         let keys = own.keys().chain(other.keys());
@@ -172,7 +168,6 @@ impl Config {
 }
 
 /// Returns the digests of the certificates in a file such as `ca.pem`.
-#[must_use]
 pub fn certificate_digests(pem: &str) -> Vec<Digest> {
     let certificates = pem.split("-----BEGIN CERTIFICATE-----").skip(1);
     let certificates = certificates.filter_map(|rest| rest.split_once("-----END"));
@@ -217,7 +212,6 @@ impl Inheritance {
         }
     }
 
-    #[must_use]
     pub fn deciding(&self) -> &[SettingsReport] {
         &self.deciding
     }
@@ -227,7 +221,6 @@ impl Inheritance {
     }
 
     /// Returns valid settings for a new node. They always name all protections, unless nothing is known.
-    #[must_use]
     pub fn for_node(&self, predecessor: Option<u64>) -> Settings {
         if self.deciding.is_empty() {
             return Settings::new();
@@ -262,7 +255,6 @@ impl Inheritance {
     }
 
     /// Returns the protections that a node had, and that this configuration lacks.
-    #[must_use]
     pub fn lacking_in(&self, config: &Config) -> Settings {
         let lacking = config.values().into_iter().filter_map(|(key, value)| {
             let Some(Scope::Protection(strict)) = scope(&key) else {

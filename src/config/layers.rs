@@ -151,7 +151,6 @@ impl Layers {
     }
 
     /// Returns where a key such as `section.key` or `section.list[0].key` was set.
-    #[must_use]
     pub(crate) fn origin(&self, key: &str) -> Option<&Origin> {
         let mut node = &self.0;
         for part in key.split(['.', '[']) {

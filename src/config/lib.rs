@@ -348,7 +348,6 @@ pub struct CommitteeConfig {
 }
 
 impl CommitteeConfig {
-    #[must_use]
     pub const fn is_trial(&self) -> bool {
         !self.trial_keys.is_empty()
     }
@@ -480,7 +479,6 @@ const REQUIRED: [&str; 3] = ["id", "name", "admin_token_sha256"];
 
 impl Config {
     /// Creates a configuration in which all other keys have their default values.
-    #[must_use]
     pub fn new(node: NodeConfig, admin_token_sha256: Digest) -> Self {
         Self {
             node,
@@ -517,7 +515,6 @@ impl Config {
     }
 
     /// The path from which the configuration was read.
-    #[must_use]
     pub fn file(&self) -> Option<&Path> {
         self.file.as_deref()
     }
@@ -584,7 +581,6 @@ impl Config {
     }
 
     /// The highest level that the node supports.
-    #[must_use]
     pub fn known_level(&self) -> Level {
         match self.cluster.level_max {
             Some(level) => Level::from_number(level).unwrap_or(Level::LATEST),
@@ -594,19 +590,16 @@ impl Config {
     }
 
     /// The level at which the node founds its cluster, if it is configured.
-    #[must_use]
     pub fn founding_level(&self) -> Option<Level> {
         self.cluster.level.and_then(Level::from_number)
     }
 
     /// Whether the node founds the cluster, as one of its voters, at its first start.
-    #[must_use]
     pub fn is_founder(&self) -> bool {
         self.own_entry().is_some_and(|member| !member.witness)
     }
 
     /// Whether the node is among the founding members.
-    #[must_use]
     pub fn is_founding_member(&self) -> bool {
         self.own_entry().is_some()
     }

@@ -6,7 +6,6 @@
 use std::ops::Range;
 
 /// Returns the number of the line with an error, and what is wrong there. It quotes no value, since that may be a secret.
-#[must_use]
 pub fn explain_toml_error(text: &str, error: &toml::de::Error) -> (Option<usize>, String) {
     let Some(span) = error.span() else {
         return (None, error.message().to_owned());

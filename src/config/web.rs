@@ -59,7 +59,6 @@ pub struct PageOrigin(String);
 
 impl PageOrigin {
     /// The origin as a string of visible ASCII characters.
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }

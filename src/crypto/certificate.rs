@@ -102,13 +102,11 @@ const PAYLOAD_LIMITS: Limits = Limits {
 const ENVELOPE_LIMITS: Limits = Limits { depth: 3, bytes: ENVELOPE_BYTES_MAX };
 
 /// Returns the payload of a certificate. `statement` must pass [`check_statement`].
-#[must_use]
 pub fn payload(epoch: u64, view: u64, sequence: u64, statement: &str) -> String {
     format!(r#"{{"epoch":"{epoch}","sequence":"{sequence}","statement":{statement},"view":"{view}"}}"#)
 }
 
 /// Returns the bytes that the signature of a PBFT commit covers: the DSSE encoding of the [`payload`] and its type.
-#[must_use]
 pub fn signed_bytes(epoch: u64, view: u64, sequence: u64, statement: &str) -> Vec<u8> {
     let payload = payload(epoch, view, sequence, statement);
     dsse::pae(PAYLOAD_TYPE, payload.as_bytes())
@@ -190,7 +188,6 @@ pub enum CertificateError {
 impl CertificateError {
     /// Returns the error and its cause as text. The text is the same on all nodes that run this version; see
     /// [`JsonError::stable_text`].
-    #[must_use]
     pub fn stable_text(&self) -> String {
         match self {
             Self::Json { source, .. } => format!("{self}: {}", source.stable_text()),
@@ -250,8 +247,6 @@ pub struct Certificate {
 impl Certificate {
     /// Builds a certificate from signatures over [`signed_bytes`]. The caller must have verified each signature with
     /// the key of its seat. If there are more signatures than a quorum, the certificate gets those of the lowest seats.
-    ///
-    /// # Errors
     /// Fails if there are fewer signatures than a quorum, if the committee lacks one of the seats, or if
     /// [`check_statement`] rejects the statement.
     pub fn assemble(
@@ -304,7 +299,6 @@ impl Certificate {
     ///
     /// # Panics
     /// Panics if `committee` has another epoch or lacks a signer's seat.
-    #[must_use]
     pub fn to_envelope(&self, committee: &Committee) -> String {
         assert_eq!(self.epoch, committee.epoch(), "the committee has another epoch than the certificate");
         let payload = payload(self.epoch, self.view, self.sequence, &self.statement);
@@ -321,31 +315,26 @@ impl Certificate {
     }
 
     /// The epoch of the committee that signed.
-    #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.epoch
     }
 
     /// The PBFT view in which the committee agreed.
-    #[must_use]
     pub const fn view(&self) -> u64 {
         self.view
     }
 
     /// The ordinal of the closing.
-    #[must_use]
     pub const fn sequence(&self) -> u64 {
         self.sequence
     }
 
     /// The certified statement: the canonical text of a JSON object.
-    #[must_use]
     pub fn statement(&self) -> &str {
         &self.statement
     }
 
     /// The seats that signed: exactly a quorum.
-    #[must_use]
     pub fn signers(&self) -> SeatSet {
         self.signatures.iter().map(|(seat, _)| *seat).collect()
     }
@@ -364,13 +353,11 @@ pub struct Unverified {
 impl Unverified {
     /// The epoch of the committee that should have signed. The caller must pass this committee to
     /// [`Unverified::verify`].
-    #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.epoch
     }
 
     /// The statement in canonical form. Do not trust it before [`Unverified::verify`] has succeeded.
-    #[must_use]
     pub fn statement(&self) -> &str {
         &self.statement
     }

@@ -35,7 +35,6 @@ pub enum AgentType {
 
 impl AgentType {
     /// The name in documents, statements and API responses.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Llm => "llm",

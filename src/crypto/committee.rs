@@ -34,39 +34,33 @@ pub struct SeatCount(NonZeroU8);
 
 impl SeatCount {
     /// Returns `None` unless `count` is between 1 and [`SEATS_MAX`].
-    #[must_use]
     pub fn new(count: usize) -> Option<Self> {
         let count = u8::try_from(count).ok().filter(|count| *count <= SEATS_MAX)?;
         NonZeroU8::new(count).map(Self)
     }
 
     /// n, the number of seats.
-    #[must_use]
     pub const fn count(self) -> u8 {
         self.0.get()
     }
 
     /// f, the number of faulty seats that the committee tolerates.
-    #[must_use]
     pub const fn faults_max(self) -> u8 {
         self.count().saturating_sub(1) / 3
     }
 
     /// The number of distinct seats in a quorum: ceil((n + f + 1) / 2).
-    #[must_use]
     pub const fn quorum(self) -> u8 {
         // floor(x / 2) + 1 is ceil((x + 1) / 2).
         (self.count().saturating_add(self.faults_max()) / 2).saturating_add(1)
     }
 
     /// f + 1: the smallest number of distinct seats that includes at least one honest seat.
-    #[must_use]
     pub const fn one_honest(self) -> u8 {
         self.faults_max().saturating_add(1)
     }
 
     /// Returns true if a seat has this number.
-    #[must_use]
     pub const fn contains(self, seat: SeatNo) -> bool {
         seat.0 < self.count()
     }
@@ -77,7 +71,6 @@ impl SeatCount {
     }
 
     /// The primary of a view: view mod n (OSDI '99, section 4).
-    #[must_use]
     pub fn primary(self, view: u64) -> SeatNo {
         let count = u64::from(self.count());
         let seat = view.checked_rem(count).expect("a committee has at least one seat");
@@ -98,17 +91,14 @@ impl SeatSet {
         fresh
     }
 
-    #[must_use]
     pub const fn contains(self, seat: SeatNo) -> bool {
         self.0 & Self::bit(seat) != 0
     }
 
-    #[must_use]
     pub fn len(self) -> u8 {
         u8::try_from(self.0.count_ones()).expect("32 bits hold at most 32 ones")
     }
 
-    #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
@@ -160,8 +150,6 @@ pub enum CommitteeError {
 
 impl Committee {
     /// Creates the committee of an epoch. Seat i signs with the i-th key.
-    ///
-    /// # Errors
     /// Fails if there is no key, if there are more than [`SEATS_MAX`], or if two seats share a key.
     pub fn new(epoch: u64, keys: Vec<PublicKey>) -> Result<Self, CommitteeError> {
         let found = keys.len();
@@ -177,37 +165,31 @@ impl Committee {
     }
 
     /// The epoch. The committee in the genesis document has epoch 0.
-    #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.epoch
     }
 
-    #[must_use]
     pub const fn seats(&self) -> SeatCount {
         self.seats
     }
 
     /// Returns the public key of a seat.
-    #[must_use]
     pub fn key(&self, seat: SeatNo) -> Option<&PublicKey> {
         self.keys.get(usize::from(seat.0))
     }
 
     /// The public keys, ordered by seat.
-    #[must_use]
     pub fn keys(&self) -> &[PublicKey] {
         &self.keys
     }
 
     /// Returns the digest of the epoch and of the seats' keys, in the order of the seats.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         let keys: Vec<u8> = self.keys.iter().flat_map(PublicKey::to_bytes).collect();
         Hasher::tagged("aegis/committee/1").u64(self.epoch).bytes(&keys).finish()
     }
 
     /// Returns the seat that has this key.
-    #[must_use]
     pub fn seat_of(&self, key: &PublicKey) -> Option<SeatNo> {
         self.seats.iter().zip(&self.keys).find_map(|(seat, known)| (known == key).then_some(seat))
     }

@@ -2,7 +2,6 @@
 //! type is not valid for another. Validators sign this encoding.
 
 /// Returns `DSSEv1 SP len(type) SP type SP len(payload) SP payload`, with lengths in decimal.
-#[must_use]
 pub fn pae(payload_type: &str, payload: &[u8]) -> Vec<u8> {
     let head = format!("DSSEv1 {} {payload_type} {} ", payload_type.len(), payload.len());
     [head.as_bytes(), payload].concat()

@@ -127,7 +127,6 @@ pub enum JsonError {
 impl JsonError {
     /// Returns the error as text. The replicated state may contain this text, so it depends only on the version of this
     /// program, and not on its libraries.
-    #[must_use]
     pub fn stable_text(&self) -> String {
         match self {
             Self::Refused { at, .. } => format!("{at}: the value is refused"),

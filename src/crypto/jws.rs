@@ -155,7 +155,6 @@ pub enum JwsError {
 impl JwsError {
     /// Returns the error and its cause as text. The text is the same on all nodes that run this version; see
     /// [`JsonError::stable_text`].
-    #[must_use]
     pub fn stable_text(&self) -> String {
         match self {
             Self::Header(cause) | Self::Claims(cause) => format!("{self}: {}", cause.stable_text()),
@@ -206,7 +205,6 @@ impl<'a> Jws<'a> {
         self.compact.as_bytes().split_at(len).0
     }
 
-    #[must_use]
     pub fn into_owned(self) -> Jws<'static> {
         Jws { compact: self.compact.into_owned().into(), ..self }
     }
@@ -226,9 +224,7 @@ impl<'a> Jws<'a> {
 
     /// Parses the payload with [`json::from_slice_strict`]. `aud` may be a string or an array with one string, because
     /// some libraries always write an array (RFC 7519, section 4.1.3). `T` must deny unknown members.
-    ///
-    /// # Errors
-    /// [`JwsError::Claims`].
+    /// Fails with [`JwsError::Claims`].
     pub fn claims<T: DeserializeOwned>(&self) -> Result<T, JwsError> {
         self.plain_claims().or_else(|error| {
             let plain = with_one_audience(&self.payload).ok_or(error)?;
@@ -237,17 +233,13 @@ impl<'a> Jws<'a> {
     }
 
     /// Like [`Jws::claims`], but `aud` must be a string. The first release accepted only this form.
-    ///
-    /// # Errors
-    /// [`JwsError::Claims`].
+    /// Fails with [`JwsError::Claims`].
     pub fn plain_claims<T: DeserializeOwned>(&self) -> Result<T, JwsError> {
         read_claims(&self.payload)
     }
 
     /// Checks that the statement names `key` in its header and was signed with it.
-    ///
-    /// # Errors
-    /// [`JwsError::OtherKey`] or [`JwsError::BadSignature`].
+    /// Fails with [`JwsError::OtherKey`] or [`JwsError::BadSignature`].
     pub fn verify(&self, key: &PublicKey) -> Result<(), JwsError> {
         self.verify_with(key, &Signatures::default())
     }
@@ -267,7 +259,6 @@ impl<'a> Jws<'a> {
     }
 
     /// Returns the statement's signature for [a batch](crate::key::verify_batch), or `None` if it names another key.
-    #[must_use]
     pub fn in_batch<'s>(&'s self, key: &'s PublicKey, hint: SignatureHint) -> Option<HintedSignature<'s>> {
         self.check_kid(key).is_ok().then(|| HintedSignature {
             key,
@@ -291,8 +282,6 @@ impl<'a> Jws<'a> {
 pub struct SignError(#[source] serde_json::Error);
 
 /// Signs `claims` as a statement of type `typ`.
-///
-/// # Errors
 /// Fails only if the claims' own `Serialize` fails, which never happens for [`crate::claims`].
 pub fn sign(typ: Typ, key: &SecretKey, claims: &impl Serialize) -> Result<String, SignError> {
     let payload = serde_json::to_vec(claims).map_err(SignError)?;
@@ -302,13 +291,11 @@ pub fn sign(typ: Typ, key: &SecretKey, claims: &impl Serialize) -> Result<String
 }
 
 /// Builds a statement from a signature that already exists.
-#[must_use]
 pub fn assemble(typ: Typ, kid: &Kid, payload: &[u8], signature: &[u8; SIGNATURE_LEN]) -> String {
     with_signature(signed_text(typ, kid, payload), signature)
 }
 
 /// Returns the signed part of a statement: the header and the payload.
-#[must_use]
 pub fn signed_text(typ: Typ, kid: &Kid, payload: &[u8]) -> String {
     let header = format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"{typ}"}}"#);
     let mut signed = String::new();

@@ -103,9 +103,7 @@ impl PublicKey {
     /// therefore the same as that of `verify_strict` in `ed25519-dalek`.
     ///
     /// AWS-LC takes a quarter less time than `ed25519-dalek`, except with AVX-512.
-    ///
-    /// # Errors
-    /// [`BadSignature`], without a reason, because the bytes come from an untrusted sender.
+    /// Fails with [`BadSignature`], without a reason, because the bytes come from an untrusted sender.
     pub fn verify(&self, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
         if SignatureHint::is_free() {
             return self.verify_for_batch(message, signature).map(drop);

@@ -84,13 +84,11 @@ pub enum LineError {
 
 impl SignatureLine {
     /// The name of the key that should have signed.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
     /// The id of the key that should have signed.
-    #[must_use]
     pub const fn key_id(&self) -> KeyId {
         self.key_id
     }
@@ -165,8 +163,6 @@ pub struct Note {
 
 impl Note {
     /// Creates a note from a text and its signatures.
-    ///
-    /// # Errors
     /// Fails if the text does not end with a newline or has control characters, if there are no
     /// signatures or more than [`SIGNATURES_MAX`], or if the note is longer than
     /// [`NOTE_BYTES_MAX`].
@@ -196,7 +192,6 @@ impl Note {
     }
 
     /// Returns the note as text, with the same bytes that [`Note::parse`] read.
-    #[must_use]
     pub fn to_text(&self) -> String {
         let mut note = format!("{}\n", self.text);
         for line in &self.signatures {
@@ -207,20 +202,16 @@ impl Note {
     }
 
     /// The signed text. Do not trust it before [`Note::verify`].
-    #[must_use]
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    #[must_use]
     pub fn signatures(&self) -> &[SignatureLine] {
         &self.signatures
     }
 
     /// Returns the keys in `keys` that have signed the text. Signatures whose name and key id do
     /// not both match a known key are ignored.
-    ///
-    /// # Errors
     /// Fails if a signature by one of `keys` is invalid, or if none of `keys` has signed.
     pub fn verify<'k>(&self, keys: &'k [NoteKey]) -> Result<BTreeSet<&'k NoteKey>, VerifyNoteError> {
         let mut signers = BTreeSet::new();

@@ -45,9 +45,7 @@ impl Signatures {
     }
 
     /// Checks that `key` has signed `message`.
-    ///
-    /// # Errors
-    /// [`BadSignature`], like [`PublicKey::verify`].
+    /// Fails with [`BadSignature`], like [`PublicKey::verify`].
     pub fn verify(&self, key: &PublicKey, message: &[u8], signature: &[u8; SIGNATURE_LEN]) -> Result<(), BadSignature> {
         let Some(signatures) = &self.0 else {
             return key.verify(message, signature);
@@ -62,9 +60,7 @@ impl Signatures {
     }
 
     /// Checks the proof of an encrypted ballot, and returns its ciphertexts. A ballot from the cache has no hint.
-    ///
-    /// # Errors
-    /// [`BallotProofError`], like [`EncryptedBallot::verify`].
+    /// Fails with [`BallotProofError`], like [`EncryptedBallot::verify`].
     pub fn verify_ballot(
         &self,
         ballot: &EncryptedBallot,

@@ -54,14 +54,12 @@ pub enum ParseSshKeyError {
 
 impl SshKey {
     /// Returns the fingerprint that `ssh-keygen -l` prints.
-    #[must_use]
     pub fn fingerprint(&self) -> String {
         format!("SHA256:{}", STANDARD_NO_PAD.encode(Digest::of(self.blob())))
     }
 
     /// Returns when a certificate expires, in seconds since 1970, or `None` if it is not a certificate of this key. It
     /// does not verify the signature.
-    #[must_use]
     pub fn certified_until_s(&self, certificate: &str) -> Option<u64> {
         let blob = STANDARD.decode(certificate.split(' ').nth(1)?).ok()?;
         let rest = skip_strings(&blob, 2)?.strip_prefix(self.fields.as_slice())?;
@@ -144,7 +142,6 @@ pub struct UserCertificate<'a> {
 
 impl UserCertificate<'_> {
     /// Returns the bytes that the certificate authority signs.
-    #[must_use]
     pub fn message(&self, authority: &PublicKey) -> Vec<u8> {
         let (critical_options, reserved) = ("", "");
         // OpenSSH needs the extensions in alphabetical order.
@@ -169,7 +166,6 @@ impl UserCertificate<'_> {
     }
 
     /// Returns the line of a `-cert.pub` file.
-    #[must_use]
     pub fn text(&self, authority: &PublicKey, signature: &[u8; SIGNATURE_LEN]) -> String {
         let blob = Wire(self.message(authority)).signature(signature).0;
         format!("{} {}", self.key.certificate_type(), STANDARD.encode(blob))
@@ -178,7 +174,6 @@ impl UserCertificate<'_> {
 
 /// Returns a key revocation list for `RevokedKeys` of `sshd` (PROTOCOL.krl of OpenSSH). It revokes the certificates with these
 /// key ids under any authority, so it outlasts a change of the signing key.
-#[must_use]
 pub fn revocation_list(key_ids: &[String], now_s: u64) -> Vec<u8> {
     const CERTIFICATES: [u8; 1] = [0x01];
     const KEY_IDS: [u8; 1] = [0x23];
@@ -209,14 +204,12 @@ pub struct FileSignature<'a> {
 
 impl FileSignature<'_> {
     /// Returns the bytes to sign.
-    #[must_use]
     pub fn message(&self) -> Vec<u8> {
         let wire = Wire::default().raw(SIGNATURE_MAGIC).raw(self.header());
         wire.string(self.sha256).0
     }
 
     /// Returns the content of a `.sig` file, without the last line break.
-    #[must_use]
     pub fn text(&self, key: &PublicKey, signature: &[u8; SIGNATURE_LEN]) -> String {
         let wire = Wire::default()
             .raw(SIGNATURE_MAGIC)

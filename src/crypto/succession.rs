@@ -8,7 +8,6 @@ use aws_lc_rs::signature::{ECDSA_P256_SHA256_ASN1, UnparsedPublicKey};
 use crate::{Digest, base64url};
 
 /// The public key of a cluster's certificate authority, as base64url of its DER form.
-#[must_use]
 pub fn authority_key(der: &[u8]) -> String {
     base64url::encode(der)
 }
@@ -23,8 +22,6 @@ pub struct Succession {
 
 impl Succession {
     /// `sign` signs with the key of the cluster's certificate authority.
-    ///
-    /// # Errors
     /// Fails if `sign` does.
     pub fn new<E>(
         cluster: &Digest,
@@ -36,7 +33,6 @@ impl Succession {
         Ok(Self { signature: sign(unsigned.signed_text(cluster).as_bytes())?, ..unsigned })
     }
 
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (incarnation, rest) = text.split_once(':')?;
         let (ended, signature) = rest.split_once(':')?;
@@ -48,7 +44,6 @@ impl Succession {
     }
 
     /// Returns true if it ends this incarnation, and one of these [keys](authority_key) has signed it.
-    #[must_use]
     pub fn ends(&self, cluster: &Digest, incarnation: u64, authority_keys: &[String]) -> bool {
         let text = self.signed_text(cluster);
         let has_signed =

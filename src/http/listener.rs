@@ -96,7 +96,6 @@ pub async fn run<F>(
 }
 
 /// Returns the most sockets that a listener with this limit for one address has open.
-#[must_use]
 pub fn sockets_max(connections_max: usize) -> usize {
     total_for(connections_max).saturating_add(refusals_max(connections_max))
 }

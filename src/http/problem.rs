@@ -36,7 +36,6 @@ pub enum HttpRefusal {
 }
 
 impl HttpRefusal {
-    #[must_use]
     pub const fn code(&self) -> ProblemCode {
         match self {
             Self::TooManyConnections => ProblemCode::TooManyConnections,
@@ -50,7 +49,6 @@ impl HttpRefusal {
     }
 
     /// The suggested pause, if the reason goes away by itself.
-    #[must_use]
     pub fn retry_after(&self) -> Option<Duration> {
         matches!(self, Self::TooManyConnections | Self::NoMemory).then_some(Duration::from_secs(1))
     }
@@ -71,13 +69,11 @@ impl HttpRefusal {
     }
 }
 
-#[must_use]
 pub fn status_of(code: ProblemCode) -> StatusCode {
     StatusCode::from_u16(code.status()).expect("the list has valid statuses")
 }
 
 /// Creates a document whose title follows from the code: `already_voted` becomes `Already voted`.
-#[must_use]
 pub fn problem_document(status: StatusCode, code: &str, detail: String) -> ProblemDocument {
     let mut title = code.replace('_', " ");
     if let Some(first) = title.get_mut(..1) {

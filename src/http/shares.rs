@@ -11,7 +11,6 @@ use aegis_ledger::{Principal, TokenNo};
 const HELD_PER_FREE: usize = 7;
 
 /// Returns the size of a resource of which one holder may take up to `max`.
-#[must_use]
 pub const fn total_for(max: usize) -> usize {
     max.saturating_add(max.div_ceil(HELD_PER_FREE))
 }
@@ -108,7 +107,6 @@ pub struct Share {
 
 impl Share {
     /// Increases the share to `wanted`. Returns false, and takes nothing, if that would exceed a limit.
-    #[must_use]
     pub fn grow_to(&mut self, wanted: usize) -> bool {
         let more = wanted.saturating_sub(self.held);
         if more == 0 {

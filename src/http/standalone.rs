@@ -46,13 +46,11 @@ pub struct HttpService {
 impl HttpService {
     /// Serves until `stop` ends, and returns once all connections are closed.
     // The code of an `async fn` would be compiled in the caller's crate, which may not be optimised.
-    #[must_use]
     pub fn serve(self) -> BoxFuture<'static, ()> {
         self.serve_with(None)
     }
 
     /// Like [`serve`](Self::serve), with TLS if there is `security`.
-    #[must_use]
     pub fn serve_with(self, security: Option<Security>) -> BoxFuture<'static, ()> {
         let limits = HttpLimits {
             connections_max: self.connections_max,

@@ -79,7 +79,6 @@ pub(super) struct LedgerMachine {
 
 impl LedgerMachine {
     /// Creates an empty machine. Raft loads the ledger's state before it applies entries.
-    #[must_use]
     pub(super) fn new(
         genesis: Arc<Genesis>,
         known: Level,

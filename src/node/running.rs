@@ -44,7 +44,6 @@ pub struct Node {
 }
 
 impl Node {
-    #[must_use]
     pub fn raft(&self) -> &RaftNode {
         &self.raft
     }

@@ -41,7 +41,6 @@ impl Assertion {
     }
 
     /// Returns true if the seat signed this assertion about the subject in this scope.
-    #[must_use]
     pub fn is_signed(
         self,
         scope: &Scope,
@@ -56,8 +55,6 @@ impl Assertion {
 
 impl<D: Disk> Guard<D> {
     /// Signs an assertion about a subject.
-    ///
-    /// # Errors
     /// Fails if a write to disk failed before.
     pub fn assert(&self, assertion: Assertion, subject: &Digest) -> Result<Signature, GuardSignError<D::Error>> {
         if self.has_failed() {

@@ -49,7 +49,6 @@ pub struct Confirmations<'a> {
 
 impl<'a> Confirmations<'a> {
     /// Begins without testimonies. `subject` describes the tables in question.
-    #[must_use]
     pub fn new(committee: &'a Committee, subject: TablesClaims) -> Self {
         Self { committee, subject, signed: BTreeMap::new(), is_pending: false, witnesses: SeatSet::default() }
     }
@@ -98,32 +97,27 @@ impl<'a> Confirmations<'a> {
     }
 
     /// Returns true if an honest seat has these tables.
-    #[must_use]
     pub fn is_confirmed(&self) -> bool {
         self.confirming() >= self.committee.seats().one_honest()
     }
 
     /// Returns true if f + 1 seats have these tables once the node's own seat is counted.
-    #[must_use]
     pub fn is_confirmed_with_own_seat(&self) -> bool {
         self.confirming() >= self.committee.seats().faults_max()
     }
 
     /// Returns true if a seat will have a digest soon.
-    #[must_use]
     pub const fn is_pending(&self) -> bool {
         self.is_pending
     }
 
     /// Returns true if an honest seat has other tables.
-    #[must_use]
     pub fn is_contradicted(&self) -> bool {
         self.contradicting() >= self.committee.seats().one_honest()
     }
 
     /// Returns true if a quorum has signed one and the same other digest. Only then does a seat stop trusting its own
     /// tables. If f + 1 seats were enough, a leader that sends different logs could silence every honest seat.
-    #[must_use]
     pub fn is_outvoted(&self) -> bool {
         let quorum = self.committee.seats().quorum();
         self.others().any(|seats| seats.len() >= quorum)
@@ -131,7 +125,6 @@ impl<'a> Confirmations<'a> {
 
     /// The sender does not count among the seats that can be reached. So whatever it sends and says, it cannot make a
     /// node install unconfirmed tables while that node reaches f + 1 honest seats.
-    #[must_use]
     pub fn verdict(&self) -> SnapshotVerdict {
         let can_reach_enough = self.witnesses.len() >= self.committee.seats().one_honest();
         if self.is_confirmed() {

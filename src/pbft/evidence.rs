@@ -19,7 +19,6 @@ pub struct Evidence {
 
 impl Message {
     /// Returns the view, the sequence number and the digest of the value for which the message votes.
-    #[must_use]
     pub fn claim(&self) -> Option<(Option<View>, Sequence, Digest)> {
         match self {
             Self::PrePrepare(message) => Some((Some(message.view), message.sequence, message.value.full_digest())),
@@ -38,7 +37,6 @@ impl Message {
 impl Evidence {
     /// Returns the seat that signed both messages, if they prove a contradiction. Both messages must be valid, of the
     /// same type, from the same signer, and for the same view and sequence number, but for different values.
-    #[must_use]
     pub fn convicts(&self, committee: &Arc<Committee>) -> Option<SeatNo> {
         let (first, second) = (self.first.claim()?, self.second.claim()?);
         let seats = committee.seats();
@@ -55,7 +53,6 @@ impl Evidence {
         (contradicts && valid(&self.first) && valid(&self.second)).then_some(signer)
     }
 
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }

@@ -19,8 +19,6 @@ pub trait Disk {
     type Error: std::error::Error;
 
     /// Writes either all changes or none. When this method returns, the changes must survive a power loss.
-    ///
-    /// # Errors
     /// After an error it is unknown whether the changes were written. The safety module then signs nothing any more.
     fn write(&mut self, changes: Vec<SafetyWrite>) -> Result<(), Self::Error>;
 
@@ -77,8 +75,6 @@ pub enum SignOutcome {
 impl<D: Disk> Guard<D> {
     /// Opens the safety module of the seat that has this key. `records` holds what the seat has
     /// signed so far.
-    ///
-    /// # Errors
     /// Fails if the key has no seat, if the records are invalid, or if the first write fails.
     pub fn open(
         key: SecretKey,
@@ -105,8 +101,6 @@ impl<D: Disk> Guard<D> {
     }
 
     /// Checks the drafts in order, saves all that are safe in one write, and signs them.
-    ///
-    /// # Errors
     /// Fails if this write or an earlier one failed.
     pub fn sign(&mut self, drafts: Vec<Draft>) -> Result<Vec<SignOutcome>, GuardSignError<D::Error>> {
         if self.failed {

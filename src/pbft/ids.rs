@@ -55,7 +55,6 @@ impl MonotonicTime {
     }
 
     /// Milliseconds since `earlier`, or 0 if `earlier` is in the future.
-    #[must_use]
     pub const fn since_ms(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
     }

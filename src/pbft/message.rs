@@ -65,7 +65,6 @@ pub enum Message {
 
 impl Message {
     /// The name of the message type in logs, metrics and test transcripts.
-    #[must_use]
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::PrePrepare(_) => "pre_prepare",
@@ -80,7 +79,6 @@ impl Message {
     }
 
     /// The seat that should have signed the message, or `None` if a quorum signs it.
-    #[must_use]
     pub fn signer(&self, seats: SeatCount) -> Option<SeatNo> {
         match self {
             Self::PrePrepare(message) => Some(seats.primary(message.view.0)),
@@ -137,7 +135,6 @@ pub struct Frame {
 }
 
 impl Frame {
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
@@ -174,7 +171,6 @@ impl Scope {
     }
 
     /// The signed text of a Checkpoint: the text of the transparency log's note.
-    #[must_use]
     pub fn note(&self, head: &Head) -> CheckpointBody {
         CheckpointBody::new(
             format!("aegis/{}", self.cluster),
@@ -232,7 +228,6 @@ impl Scope {
     }
 
     /// Appends a value to the hash chain of decided values.
-    #[must_use]
     pub(crate) fn link(&self, chain: &Digest, sequence: Sequence, value: &Digest) -> Digest {
         self.hasher("aegis/pbft/chain/1").digest(chain).u64(sequence.0).digest(value).finish()
     }

@@ -49,7 +49,6 @@ pub enum QuorumProofError {
 impl PreparedProof {
     /// Builds a proof from a verified pre-prepare and verified prepares. Uses the prepares of the lowest seats. Returns
     /// `None` if there are too few prepares.
-    #[must_use]
     pub(crate) fn assemble(
         committee: &Committee,
         pre_prepare: Arc<PrePrepare>,
@@ -61,17 +60,14 @@ impl PreparedProof {
     }
 
     /// The view in which the value was prepared.
-    #[must_use]
     pub fn view(&self) -> View {
         self.pre_prepare.view
     }
 
-    #[must_use]
     pub fn sequence(&self) -> Sequence {
         self.pre_prepare.sequence
     }
 
-    #[must_use]
     pub fn value(&self) -> &Value {
         &self.pre_prepare.value
     }
@@ -94,7 +90,6 @@ impl PreparedProof {
 impl StableCheckpoint {
     /// Builds a proof from verified signatures of the same head. Uses the signatures of the lowest seats. Returns
     /// `None` if there are too few signatures.
-    #[must_use]
     pub(crate) fn assemble(
         committee: &Committee,
         head: Head,
@@ -105,13 +100,11 @@ impl StableCheckpoint {
         (signatures.len() == quorum).then_some(Self { head, signatures })
     }
 
-    #[must_use]
     pub const fn head(&self) -> &Head {
         &self.head
     }
 
     /// The signatures of the head's note, by ascending seat.
-    #[must_use]
     pub fn signatures(&self) -> &[(SeatNo, Signature)] {
         &self.signatures
     }

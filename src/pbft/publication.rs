@@ -24,8 +24,6 @@ impl Scope {
 impl<D: Disk> Guard<D> {
     /// Signs the stable checkpoint for publication, if there is one: in the name of the log, and as
     /// a cosigner at the time `time_s`, in seconds since 1970.
-    ///
-    /// # Errors
     /// Fails if a write to disk failed before.
     pub fn publish(&self, keys: &SeatKeys, time_s: u64) -> Result<Option<Note>, GuardSignError<D::Error>> {
         if self.has_failed() {

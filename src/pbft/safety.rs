@@ -252,8 +252,6 @@ pub struct Safety {
 impl Safety {
     /// Restores the state from its records. The returned changes must be written before the first signature. They
     /// delete records of an earlier epoch or of another incarnation.
-    ///
-    /// # Errors
     /// Fails if the records are invalid or belong to a later epoch.
     pub fn restore(
         me: SeatNo,
@@ -332,12 +330,10 @@ impl Safety {
         }
     }
 
-    #[must_use]
     pub const fn scope(&self) -> &Scope {
         &self.scope
     }
 
-    #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.me
     }
@@ -347,13 +343,11 @@ impl Safety {
     }
 
     /// The last view that this seat has requested or entered.
-    #[must_use]
     pub const fn promised(&self) -> View {
         self.promised
     }
 
     /// The signed view change to the promised view, if that view has not started.
-    #[must_use]
     pub fn signed_view_change(&self) -> Option<Draft> {
         self.view_change.clone().map(|signed| Draft::ViewChange {
             view: self.promised,
@@ -363,12 +357,10 @@ impl Safety {
     }
 
     /// The message that started the current view; `None` in the first view.
-    #[must_use]
     pub const fn entered(&self) -> Option<&Arc<NewView>> {
         self.entered.as_ref()
     }
 
-    #[must_use]
     pub const fn stable(&self) -> Option<&StableCheckpoint> {
         self.stable.as_ref()
     }
@@ -389,8 +381,6 @@ impl Safety {
 
     /// Checks a draft and records it as signed. The returned changes must be on disk before the signature leaves the
     /// safety module. The list is empty if the same draft was signed before.
-    ///
-    /// # Errors
     /// Returns the contradiction. The state has not changed in that case.
     pub fn review(&mut self, draft: &Draft) -> Result<Vec<SafetyWrite>, UnsafeDraft> {
         match draft {

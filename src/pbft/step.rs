@@ -54,7 +54,6 @@ enum Action {
 
 impl GuardStep {
     /// Returns `None` for a draft on which agreement does not depend.
-    #[must_use]
     pub fn of(safety: &Safety, draft: &Draft) -> Option<Self> {
         let (view, action) = match draft {
             Draft::PrePrepare { view, sequence, value } => {

@@ -31,8 +31,6 @@ pub struct Validator<D> {
 
 impl<D: Disk> Validator<D> {
     /// Opens a validator. `records` are what its safety module has written to `disk` before.
-    ///
-    /// # Errors
     /// Fails if the key has no seat, if the records are invalid, or if a write fails.
     pub fn open(
         setup: Setup,
@@ -62,8 +60,6 @@ impl<D: Disk> Validator<D> {
     /// Handles inputs in order. All messages that result from the inputs are written to disk in one write, and then
     /// signed. The replica counts these new messages only in the next call, because they must be sent before it writes
     /// anything that follows from them. If [`has_more`](Self::has_more) returns true, call this function again at once.
-    ///
-    /// # Errors
     /// Fails if the safety module cannot write. The validator must then stop.
     pub fn handle(
         &mut self,

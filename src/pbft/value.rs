@@ -36,8 +36,6 @@ impl Value {
     ///
     /// The statement must be an object with at least the members `cluster`, `incarnation` and `ordinal`, with numbers
     /// as strings. These members bind a commit to its scope.
-    ///
-    /// # Errors
     /// Fails if the statement or the attachment is too long.
     pub fn new(statement: &str, attachment: &[u8]) -> Result<Self, ValueTooLong> {
         let bounded = |part, found, max| {
@@ -48,25 +46,21 @@ impl Value {
         Ok(Self { digest: Digest::of(statement), statement: statement.into(), attachment: attachment.into() })
     }
 
-    #[must_use]
     pub fn statement(&self) -> &str {
         &self.statement
     }
 
     /// The data that is needed to check the statement, in addition to the ledger.
-    #[must_use]
     pub fn attachment(&self) -> &[u8] {
         &self.attachment
     }
 
     /// Returns the value without its attachment.
-    #[must_use]
     pub fn without_attachment(&self) -> Self {
         Self { attachment: Arc::default(), ..self.clone() }
     }
 
     /// SHA-256 of the statement.
-    #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }
@@ -74,7 +68,6 @@ impl Value {
     /// Digest of the statement and its attachment. Without an attachment, it equals [`Value::digest`]. Pre-prepares and
     /// prepares sign this digest. An accepted value therefore keeps its attachment in every later view, and nobody can
     /// replace the attachment to get the value rejected.
-    #[must_use]
     pub fn full_digest(&self) -> Digest {
         if self.attachment.is_empty() {
             return self.digest;

@@ -121,7 +121,6 @@ pub struct MessageVerifier {
 
 impl MessageVerifier {
     /// Creates a verifier of the messages that the committee's seats sign in this scope.
-    #[must_use]
     pub fn new(scope: Scope, committee: Arc<Committee>) -> Self {
         Self { scope, committee, signatures: Signatures::default() }
     }

@@ -145,24 +145,20 @@ impl Ca {
     }
 
     /// The cluster whose nodes this authority certifies.
-    #[must_use]
     pub fn created_at(&self) -> SystemTime {
         (self.not_after - AUTHORITY_VALIDITY).into()
     }
 
-    #[must_use]
     pub fn cluster_id(&self) -> ClusterId {
         self.cluster_id
     }
 
     /// The authority's certificate as PEM, which every node gets.
-    #[must_use]
     pub fn certificate_pem(&self) -> &str {
         &self.certificate_pem
     }
 
     /// The authority's private key (PKCS #8) as PEM. No node gets this key.
-    #[must_use]
     pub fn key_pem(&self) -> Zeroizing<String> {
         Zeroizing::new(self.key.serialize_pem())
     }

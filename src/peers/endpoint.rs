@@ -69,7 +69,6 @@ impl Endpoint {
     }
 
     /// The public keys of the authorities that this node trusts now, as DER.
-    #[must_use]
     pub fn authority_keys(&self) -> Arc<Vec<Vec<u8>>> {
         self.credentials.borrow().authority_keys()
     }
@@ -90,12 +89,10 @@ impl Endpoint {
         (current, TrustWatch::new(renewals))
     }
 
-    #[must_use]
     pub fn identity(&self) -> PeerIdentity {
         self.identity
     }
 
-    #[must_use]
     pub fn limits(&self) -> &TransportLimits {
         &self.limits
     }

@@ -20,7 +20,6 @@ pub struct NodeId(NonZeroU64);
 
 impl NodeId {
     /// Creates a node id, unless `number` is zero.
-    #[must_use]
     pub const fn new(number: u64) -> Option<Self> {
         match NonZeroU64::new(number) {
             Some(number) => Some(Self(number)),
@@ -28,7 +27,6 @@ impl NodeId {
         }
     }
 
-    #[must_use]
     pub const fn get(self) -> u64 {
         self.0.get()
     }

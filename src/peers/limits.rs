@@ -20,14 +20,12 @@ pub struct Backoff {
 
 impl Backoff {
     /// Returns the longest pause after `failures` failures in a row.
-    #[must_use]
     pub fn ceiling(&self, failures: u32) -> Duration {
         let factor = 1_u32.checked_shl(failures).unwrap_or(u32::MAX);
         self.base.saturating_mul(factor).min(self.cap)
     }
 
     /// Returns the pause after `failures` failures in a row. `sample` must be uniformly random.
-    #[must_use]
     pub fn delay(&self, failures: u32, sample: u32) -> Duration {
         let ceiling = self.ceiling(failures).as_nanos();
         let share = ceiling * u128::from(sample) / u128::from(u32::MAX);

@@ -21,7 +21,6 @@ impl Lane {
     pub const ALL: [Self; 2] = [Self::Control, Self::Bulk];
 
     /// The name in logs and metrics.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Control => "control",
@@ -64,7 +63,6 @@ impl PeerMethod {
     /// # Panics
     /// If `path` does not begin with a slash, or has other characters than lowercase letters, digits, `-`, `_` and `/`.
     /// For a constant, this is an error at compile time.
-    #[must_use]
     pub const fn call(path: &'static str, lane: Lane, request_bytes_max: usize, response_bytes_max: usize) -> Self {
         Self::new(path, ExchangeKind::Call, lane, request_bytes_max, response_bytes_max)
     }
@@ -74,7 +72,6 @@ impl PeerMethod {
     ///
     /// # Panics
     /// Like [`PeerMethod::call`].
-    #[must_use]
     pub const fn stream(path: &'static str, lane: Lane, request_bytes_max: usize, response_bytes_max: usize) -> Self {
         Self::new(path, ExchangeKind::Stream, lane, request_bytes_max, response_bytes_max)
     }
@@ -95,29 +92,24 @@ impl PeerMethod {
     }
 
     /// The name, which is the path of the requests.
-    #[must_use]
     pub const fn path(self) -> &'static str {
         self.path
     }
 
-    #[must_use]
     pub const fn shape(self) -> ExchangeKind {
         self.shape
     }
 
-    #[must_use]
     pub const fn lane(self) -> Lane {
         self.lane
     }
 
     /// The largest message that the caller may send, in bytes.
-    #[must_use]
     pub const fn request_bytes_max(self) -> usize {
         self.request_bytes_max
     }
 
     /// The largest answer, in bytes.
-    #[must_use]
     pub const fn response_bytes_max(self) -> usize {
         self.response_bytes_max
     }

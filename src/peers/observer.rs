@@ -25,7 +25,6 @@ macro_rules! kinds {
             pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
             /// The name in logs and metrics.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$name => $text,)* }
             }

@@ -32,7 +32,6 @@ macro_rules! codes {
             pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
             /// The name in header fields and messages.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$name => $text,)* }
             }
@@ -80,7 +79,6 @@ codes! {
 impl RefusalCode {
     /// Returns true if the request certainly had no effect. Only a refusal with the code [`Failed`](Self::Failed) or
     /// [`Unknown`](Self::Unknown) may have had one.
-    #[must_use]
     pub const fn is_without_effect(self) -> bool {
         !matches!(self, Self::Failed | Self::Unknown)
     }
@@ -120,12 +118,10 @@ impl PeerRefusal {
         Self::new(RefusalCode::Failed, text)
     }
 
-    #[must_use]
     pub fn code(&self) -> RefusalCode {
         self.code
     }
 
-    #[must_use]
     pub fn text(&self) -> &str {
         &self.text
     }

@@ -83,12 +83,10 @@ impl Credentials {
         })
     }
 
-    #[must_use]
     pub fn cluster_id(&self) -> ClusterId {
         self.cluster_id
     }
 
-    #[must_use]
     pub fn node_id(&self) -> NodeId {
         self.node_id
     }
@@ -100,7 +98,6 @@ impl Credentials {
 
     /// The end of the certificate's validity. After this time, a running node cannot open new connections, and its
     /// peers close the open ones when they renew their credentials.
-    #[must_use]
     pub fn not_after(&self) -> SystemTime {
         self.not_after
     }

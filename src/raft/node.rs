@@ -349,20 +349,17 @@ impl RaftNode {
         })
     }
 
-    #[must_use]
     pub fn id(&self) -> NodeId {
         self.id
     }
 
     /// Returns how long a write to the log has been waiting for the disk, if the disk has stalled.
-    #[must_use]
     pub fn disk_stall(&self) -> Option<Duration> {
         self.unfinished.stall()
     }
 
     /// Returns false if this node knows a reason why even an honest leader could commit nothing: it has not been heard for
     /// the time of an election, too few voters answer or have the right time, or this node's disk holds up a write.
-    #[must_use]
     pub fn could_commit(&self, leader: NodeId) -> bool {
         let membership = Arc::clone(&self.core.metrics().borrow_watched().membership_config);
         let followers = membership.voter_ids().filter(|id| *id != leader.get());
@@ -375,7 +372,6 @@ impl RaftNode {
     }
 
     /// Returns true if a voter does not answer this node, and the others are no majority without the leader.
-    #[must_use]
     pub fn is_irreplaceable(&self, leader: NodeId) -> bool {
         let membership = Arc::clone(&self.core.metrics().borrow_watched().membership_config);
         let followers = membership.voter_ids().filter(|id| *id != leader.get());
@@ -386,14 +382,12 @@ impl RaftNode {
 
     /// Returns for how long this node has lacked entries that its leader has reported as committed. A linearizable read
     /// waits for these entries.
-    #[must_use]
     pub fn behind_for(&self) -> Duration {
         let applied = *self.applied.borrow();
         self.backlog.borrow().age(applied, Instant::now())
     }
 
     /// Returns a channel that says whether this node was set back to an older copy of its data folder.
-    #[must_use]
     pub fn own_past(&self) -> watch::Receiver<OwnPast> {
         self.handlers.screening.milestones.past()
     }
@@ -404,7 +398,6 @@ impl RaftNode {
     }
 
     /// Returns true if this node was set back, and no leader has yet replaced the entries that it has lost.
-    #[must_use]
     pub fn lacks_own_entries(&self) -> bool {
         let last = self.core.metrics().borrow_watched().last_applied;
         matches!(&*self.own_past().borrow(), OwnPast::SetBack(lost) if !lost.are_covered_by(last))
@@ -417,7 +410,6 @@ impl RaftNode {
     }
 
     /// Returns the service that answers this node's peers; see [`methods`](crate::methods).
-    #[must_use]
     pub fn service(&self) -> Arc<dyn PeerService> {
         Arc::new(self.handlers.clone())
     }
@@ -467,7 +459,6 @@ impl RaftNode {
     }
 
     /// Returns the deadline of writes, if one has lately missed it on a full link.
-    #[must_use]
     pub fn missed_deadline(&self) -> Option<Duration> {
         self.congested.is_recent().then_some(self.settings.submit_deadline)
     }
@@ -512,31 +503,26 @@ impl RaftNode {
     }
 
     /// Returns a channel with the result of [`Self::is_led`], which this node checks about once a second.
-    #[must_use]
     pub fn leader_confirmed(&self) -> watch::Receiver<bool> {
         self.leader_confirmed.clone()
     }
 
     /// Returns the commit index that a leader has last confirmed. This node asks about once a second.
-    #[must_use]
     pub fn confirmed_commit(&self) -> Option<ConfirmedCommit> {
         *self.confirmed_commit.borrow()
     }
 
     /// Returns the leader that this node refuses, because its history lacks entries that this node has committed.
-    #[must_use]
     pub fn forked_leader(&self) -> Option<NodeId> {
         self.handlers.screening.forks.leader().filter(|_| !self.is_leader())
     }
 
     /// Returns the index of the entry because of which this node has left Raft.
-    #[must_use]
     pub fn unreadable(&self) -> Option<u64> {
         *self.unreadable.borrow()
     }
 
     /// Returns a channel with the last index that this node has applied.
-    #[must_use]
     pub fn applied(&self) -> watch::Receiver<Option<u64>> {
         self.applied.clone()
     }
@@ -552,21 +538,18 @@ impl RaftNode {
     }
 
     /// Returns the current status.
-    #[must_use]
     pub fn status(&self) -> RaftStatus {
         self.watch().get()
     }
 
     /// Returns the difference between this node's clock and the clocks of the other members; `None` if no member has
     /// reported its time recently.
-    #[must_use]
     pub fn clock_error(&self) -> Option<ClockError> {
         let others = others(&self.core.metrics().borrow_watched());
         self.offsets.compare(others, self.settings.clock_tolerance)
     }
 
     /// Returns a handle that follows the status.
-    #[must_use]
     pub fn watch(&self) -> StatusWatch {
         let lease = self.settings.election_timeout_max;
         StatusWatch {
@@ -581,7 +564,6 @@ impl RaftNode {
     }
 
     /// Returns true if this node believes that it leads.
-    #[must_use]
     pub fn is_leader(&self) -> bool {
         self.leadership.borrow().leader == Some(self.id().get())
     }
@@ -598,13 +580,11 @@ impl RaftNode {
     }
 
     /// The members of the cluster, as this node knows them.
-    #[must_use]
     pub fn members(&self) -> Vec<RaftMember> {
         members(&self.core.metrics().borrow_watched(), self.settings.election_timeout_max)
     }
 
     /// The numbers of the nodes that were removed, or that a restore has left out.
-    #[must_use]
     pub fn removed_members(&self) -> Vec<u64> {
         self.roster.removed_members()
     }

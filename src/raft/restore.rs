@@ -49,7 +49,6 @@ pub enum IncarnationStartError {
 }
 
 /// Returns the number of restores before a log entry.
-#[must_use]
 pub const fn restores_before(index: u64) -> u64 {
     index / INCARNATION_ENTRIES
 }

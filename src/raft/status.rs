@@ -140,7 +140,6 @@ pub struct StatusWatch {
 
 impl StatusWatch {
     /// Returns the current status.
-    #[must_use]
     pub fn get(&self) -> RaftStatus {
         RaftStatus::new(&self.metrics.borrow_watched(), self)
     }
@@ -177,7 +176,6 @@ pub struct Leaderless {
 
 impl Leaderless {
     /// Describes a cluster that has just lost its leader.
-    #[must_use]
     pub fn new(since_ms: u64, answering: BTreeSet<NodeId>, silent: BTreeSet<NodeId>) -> Self {
         Self { since_ms, answering, silent, lost_at: Instant::now() }
     }
@@ -193,7 +191,6 @@ impl Leaderless {
     }
 
     /// Returns how long there has been no leader.
-    #[must_use]
     pub fn lasted(&self) -> Duration {
         self.lost_at.elapsed()
     }

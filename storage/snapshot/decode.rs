@@ -40,7 +40,6 @@ impl<'a> Chunk<'a> {
     }
 
     /// The size of all records.
-    #[must_use]
     pub fn bytes(&self) -> usize {
         self.raw.len()
     }

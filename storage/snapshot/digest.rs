@@ -25,7 +25,6 @@ impl TablesHasher {
         }
     }
 
-    #[must_use]
     pub fn of_rows(self) -> Digest {
         Digest::from_bytes(self.0.finalize().into())
     }

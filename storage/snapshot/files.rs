@@ -187,7 +187,6 @@ impl SnapshotDir {
     }
 
     /// Returns the number of bytes that all calls of [`Self::save`] have written so far.
-    #[must_use]
     pub fn bytes_saved(&self) -> u64 {
         self.inner.bytes_saved.load(Ordering::Relaxed)
     }

@@ -128,7 +128,6 @@ pub struct SnapshotInfo {
 
 impl SnapshotInfo {
     /// Returns the number of records in a table.
-    #[must_use]
     pub fn records_of(&self, table: Table) -> u64 {
         self.records[position(table)]
     }

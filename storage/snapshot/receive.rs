@@ -73,13 +73,11 @@ impl SnapshotDir {
     }
 
     /// Returns the size of the largest snapshot that is accepted, if one is configured.
-    #[must_use]
     pub fn bytes_max(&self) -> Option<u64> {
         self.inner.bytes_max
     }
 
     /// Returns the free space that is needed to receive and install a snapshot of this size.
-    #[must_use]
     pub fn space_to_receive(&self, bytes: u64) -> u64 {
         let floor = self.inner.space.floor_bytes();
         bytes.saturating_add(tables_bytes(bytes)).saturating_add(floor)
@@ -114,7 +112,6 @@ impl SnapshotReceiver {
     }
 
     /// Number of bytes received so far. The transfer continues at this offset.
-    #[must_use]
     pub fn offset(&self) -> u64 {
         self.offset
     }

@@ -55,7 +55,6 @@ pub enum ComparisonState {
 
 impl TablesComparison {
     /// Returns the sets of nodes that have the same tables, the largest first.
-    #[must_use]
     pub fn groups(&self) -> Vec<Vec<u64>> {
         let mut groups: Vec<(Digest, Vec<u64>)> = Vec::new();
         for node in &self.nodes {

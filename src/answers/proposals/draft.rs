@@ -92,7 +92,6 @@ impl ProposalDraft {
     }
 
     /// The document without the author's space and without a salt.
-    #[must_use]
     pub fn into_document(self) -> Value {
         let kind = self.kind.as_deref();
         let kind = kind.unwrap_or(ProposalType::Decision.as_str());
@@ -143,7 +142,6 @@ impl ProposalDraft {
 impl DraftSettings {
     /// Lists the offsets of a zone during the series. Returns `None` if the zone has no name, or if the vote does not
     /// repeat after days, weeks or months.
-    #[must_use]
     pub fn offsets_in(&self, zone: &TimeZone, now: Timestamp) -> Option<ZoneOffsets> {
         let every = self.every.filter(|every| every.is_of_calendar())?;
         let start = self.opens_at.unwrap_or(now);
@@ -168,7 +166,6 @@ impl DraftSettings {
     }
 
     /// The document's `metadata`. Returns `None` if there are no settings.
-    #[must_use]
     pub fn metadata(&self) -> Option<Value> {
         let repeats = self.every.map(|every| {
             members([

@@ -25,7 +25,6 @@ struct ReviewMetadata {
 
 impl PlannedReview {
     /// Returns an empty review if the document has none, or something else in its place.
-    #[must_use]
     pub fn of_document(document: &[u8]) -> Self {
         #[derive(Deserialize)]
         struct ReviewedDocument {
@@ -35,13 +34,11 @@ impl PlannedReview {
         document.map(|it| it.metadata.review).unwrap_or_default()
     }
 
-    #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.expect.is_none() && self.after_s.is_none()
     }
 
     /// The time at which the report is due. Returns `None` unless the decision is final and has no report yet.
-    #[must_use]
     pub fn due_at(&self, status: Status, closed_at: LedgerTime) -> Option<LedgerTime> {
         let awaits_report = matches!(status, Status::Implementation | Status::Monitoring);
         Some(closed_at.plus_s(self.after_s.filter(|_| awaits_report)?))
@@ -50,7 +47,6 @@ impl PlannedReview {
 
 impl ProposalCore {
     /// Returns an empty review if the author has planned none.
-    #[must_use]
     pub fn review(&self) -> PlannedReview {
         let metadata = self.metadata.as_ref();
         let metadata = metadata.and_then(|it| serde_json::from_str(it.get()).ok());
@@ -58,7 +54,6 @@ impl ProposalCore {
     }
 
     /// Returns true if a report is planned, and is due or can still become due.
-    #[must_use]
     pub fn plans_report(&self) -> bool {
         self.review().after_s.is_some() && !self.status.known().is_some_and(Status::is_final)
     }
@@ -66,7 +61,6 @@ impl ProposalCore {
 
 impl Proposal {
     /// The time at which the report is due. Returns `None` unless the decision is final and has no report yet.
-    #[must_use]
     pub fn report_due_at(&self) -> Option<Time> {
         let (status, closed_at) = (self.status.known()?, self.state.closed_at?);
         self.review().due_at(status, closed_at.0).map(Time)

@@ -100,7 +100,6 @@ impl From<KeyCertificate> for KeyCertificateBody {
 
 impl KeyCertificateBody {
     /// Returns the certificate, or `None` if a signature does not have 128 hexadecimal digits.
-    #[must_use]
     pub fn certificate(self) -> Option<KeyCertificate> {
         let signature = |text: String| {
             let (first, second) = text.split_at_checked(64)?;

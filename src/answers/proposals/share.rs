@@ -27,7 +27,6 @@ const WORDS: [(&str, &str); 12] = [
 /// if it is a fraction.
 ///
 /// Documents have no "more than", so that becomes the next larger share with nine decimals.
-#[must_use]
 pub fn parse_share(text: &str) -> Option<Value> {
     let words: Vec<_> = text.split_whitespace().collect();
     let text = words.join(" ").to_lowercase();
@@ -45,7 +44,6 @@ pub fn parse_share(text: &str) -> Option<Value> {
 }
 
 /// Converts a value from [`parse_share`].
-#[must_use]
 pub fn ratio_of(share: &Value) -> Option<Ratio> {
     share.to_string().trim_matches('"').parse().ok()
 }

@@ -40,7 +40,6 @@ impl From<Requirement> for VoteRequirement {
 
 impl VoteRequirement {
     /// Returns `None` if it has a word of a newer version.
-    #[must_use]
     pub fn known(&self) -> Option<Requirement> {
         Some(Requirement {
             comparison: self.comparison.known()?,

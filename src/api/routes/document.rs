@@ -342,7 +342,6 @@ impl Modify for AsServed {
 }
 
 /// The OpenAPI document, as `GET /openapi.json` returns it.
-#[must_use]
 pub fn openapi() -> utoipa::openapi::OpenApi {
     PublicDocument::openapi()
 }

@@ -32,7 +32,6 @@ impl ClusterOperator {
 }
 
 impl CallerCheck {
-    #[must_use]
     pub const fn new(genesis: Arc<Genesis>, admin_token_sha256: Digest, signatures: Signatures) -> Self {
         Self { genesis, administrator: AdministratorToken(admin_token_sha256), signatures }
     }

@@ -45,7 +45,6 @@ Exit codes:
   5  a check found a problem, such as a damaged snapshot, a wrong configuration or an invalid certificate";
 
 impl Exit {
-    #[must_use]
     pub(crate) const fn code(self) -> u8 {
         match self {
             Self::Done => 0,
@@ -149,7 +148,6 @@ impl Failure {
         self.problem.as_ref()
     }
 
-    #[must_use]
     pub(crate) const fn exit(&self) -> Exit {
         self.exit
     }

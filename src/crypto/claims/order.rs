@@ -23,7 +23,6 @@ pub enum Step {
 
 impl Step {
     /// The name in audit entries, routes and signed commands.
-    #[must_use]
     pub const fn kind(self) -> &'static str {
         match self {
             Self::Review => "review",
@@ -35,7 +34,6 @@ impl Step {
     }
 
     /// The past participle of the step for error messages, such as "opened".
-    #[must_use]
     pub const fn participle(self) -> &'static str {
         match self {
             Self::Review => "put up for review",

@@ -27,13 +27,11 @@ pub struct TablesClaims {
 
 impl TablesClaims {
     /// Returns the signed statement (compact JWS).
-    #[must_use]
     pub fn sign(&self, key: &SecretKey) -> String {
         jws::sign(Typ::TABLES, key, self).expect("the claims are plain data, which always encodes")
     }
 
     /// Returns the claims of a statement, if this key has signed it.
-    #[must_use]
     pub fn signed_by(statement: &str, key: &PublicKey) -> Option<Self> {
         let statement = Jws::parse(statement, Typ::TABLES, STATEMENT_BYTES_MAX).ok()?;
         statement.verify(key).ok()?;

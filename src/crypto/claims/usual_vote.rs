@@ -9,7 +9,6 @@ use crate::secret::EncryptedBallot;
 impl VoteClaims {
     /// Reads a ballot with a `choice` or an encrypted one, if it has no white space between its tokens, no escapes, and
     /// only ASCII. The strict parser reads the same claims from it.
-    #[must_use]
     pub fn read_usual(payload: &[u8]) -> Option<Self> {
         // A fold has no early exit, so the compiler can check many bytes at once.
         let is_plain = |byte: &u8| (b' '..=b'~').contains(byte) & (*byte != b'\\');

@@ -58,13 +58,11 @@ pub enum BallotAnswer {
 
 impl BallotAnswer {
     /// Whether the answer is `against` or `abstain`.
-    #[must_use]
     pub fn holds_back(&self) -> bool {
         matches!(self, Self::Choice(choice) if choice == "against" || choice == "abstain")
     }
 
     /// Returns the choice if the ballot has one.
-    #[must_use]
     pub fn choice(&self) -> Option<&str> {
         match self {
             Self::Choice(choice) => Some(choice),

@@ -59,14 +59,12 @@ pub struct ParseCallDataError;
 
 impl CallData {
     /// Encodes a call of a function, which is written like `transfer(address,uint256)`.
-    #[must_use]
     pub fn call(function: &str, arguments: &[Word]) -> Self {
         let selector = keccak(function).into_iter().take(SELECTOR_LEN);
         Self(selector.chain(arguments.concat()).collect())
     }
 
     /// Returns the arguments, if this calls `function` with exactly `N` words.
-    #[must_use]
     pub fn arguments<const N: usize>(&self, function: &str) -> Option<&[Word; N]> {
         let arguments = self.0.strip_prefix(Self::call(function, &[]).0.as_slice())?;
         match arguments.as_chunks() {
@@ -75,7 +73,6 @@ impl CallData {
         }
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -33,7 +33,6 @@ impl Address {
     pub const ZERO: Self = Self([0; ADDRESS_LEN]);
 
     /// Reads an argument or a result of a call. Returns `None` if the word is too large for an address.
-    #[must_use]
     pub fn from_word(word: &Word) -> Option<Self> {
         Some(Self::ending(word)).filter(|address| address.word() == *word)
     }
@@ -112,20 +111,17 @@ pub struct OwnerKey(SigningKey);
 
 impl OwnerKey {
     /// Derives the key with which a seat owns the Safe of one signer.
-    #[must_use]
     pub fn derive(seat_key: &SecretKey, signer: &Digest) -> Self {
         let bytes = seat_key.derive("aegis/safe-owner/1", signer.as_bytes());
         let key = SigningKey::from_slice(bytes.as_slice());
         Self(key.expect("only one of 2^128 hashes is not a scalar of secp256k1"))
     }
 
-    #[must_use]
     pub fn address(&self) -> Address {
         Address::of(self.0.verifying_key())
     }
 
     /// Signs a hash. The same hash always gets the same signature (RFC 6979).
-    #[must_use]
     pub fn sign(&self, hash: &Word) -> OwnerSignature {
         let (signature, recovery) = self.0.sign_prehash_recoverable(hash);
         let (r, s) = signature.split_bytes();
@@ -149,7 +145,6 @@ pub struct OwnerSignature {
 
 impl OwnerSignature {
     /// Returns the account that has signed `hash`. A signature of another hash yields an unrelated address.
-    #[must_use]
     pub fn recover(&self, hash: &Word) -> Option<Address> {
         let signature = Signature::from_scalars(self.r, self.s).ok();
         let signature = signature.filter(|it| it.normalize_s() == *it)?;

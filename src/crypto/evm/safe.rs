@@ -33,7 +33,6 @@ pub struct SafeTransaction {
 
 impl SafeTransaction {
     /// Returns the hash that the owners sign (EIP-712).
-    #[must_use]
     pub fn hash(&self) -> Word {
         let domain = [keccak(DOMAIN_TYPE), number(self.chain_id), self.safe.word()];
         let fields = self.call.fields(keccak(&self.call.data.0), number(self.nonce));
@@ -43,7 +42,6 @@ impl SafeTransaction {
 
     /// Returns the call of the Safe that executes the transaction. The Safe needs the signatures in the order of their
     /// addresses.
-    #[must_use]
     pub fn execution(&self, signatures: &BTreeMap<Address, OwnerSignature>) -> CallData {
         let signatures: Vec<u8> = signatures.values().flat_map(|it| it.to_bytes()).collect();
         self.call.execution(&signatures)
@@ -53,7 +51,6 @@ impl SafeTransaction {
 impl PlainCall {
     /// Returns the call that a Safe makes when it gets this data. Returns `None` for a delegate call, a gas refund, and
     /// an unusual encoding, which the Safe might read otherwise.
-    #[must_use]
     pub fn executed_by(execution: &CallData) -> Option<Self> {
         let arguments = execution.0.strip_prefix(CallData::call(EXECUTE, &[]).0.as_slice())?;
         let (head, rest) = arguments.split_at_checked(EXECUTE_HEAD_LEN)?;
@@ -98,7 +95,6 @@ pub struct ModuleRemoval {
 }
 
 impl ModuleRemoval {
-    #[must_use]
     pub fn data(&self) -> CallData {
         CallData::call("disableModule(address,address)", &[link(self.previous), self.module.word()])
     }
@@ -117,7 +113,6 @@ pub enum OwnerChange {
 
 impl OwnerChange {
     /// Returns the Safe's list of owners and its threshold after the change, or `None` if the Safe would refuse it.
-    #[must_use]
     pub fn applied_to(&self, owners: &[Address], threshold: u8) -> Option<(Vec<Address>, u8)> {
         let (removed, added, threshold) = match *self {
             Self::Swap { previous, old, new } => (Some((previous, old)), Some(new), threshold),
@@ -142,7 +137,6 @@ impl OwnerChange {
         (1..=after.len()).contains(&threshold.into()).then_some((after, threshold))
     }
 
-    #[must_use]
     pub fn data(&self) -> CallData {
         match *self {
             Self::Swap { previous, old, new } => {

@@ -12,8 +12,6 @@ use super::reader::{JsonReader, JsonToken};
 /// so `1` and `1.0` are different. Members are sorted by UTF-8 instead of UTF-16, which matters only for characters
 /// beyond U+FFFF. Python's `json.dumps(d, sort_keys=True, separators=(",", ":"), ensure_ascii=False)` gives the same
 /// result, except that it rewrites some numbers.
-///
-/// # Errors
 /// Fails if the text is not JSON, is nested deeper than `depth`, or has a repeated member.
 pub fn canonicalize(raw: &str, depth: u8) -> Result<String, JsonError> {
     let mut reader = JsonReader::new(raw, depth);

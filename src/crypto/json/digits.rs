@@ -15,7 +15,6 @@ static MARK: LazyLock<String> = LazyLock::new(|| {
 });
 
 /// Returns true if a [`Value`] changes a digit of this number, or turns an integer into a float.
-#[must_use]
 pub fn is_rounded(written: &str) -> bool {
     let significant = |number: &str| {
         let mantissa = number.split(['e', 'E']).next().unwrap_or(number);
@@ -30,14 +29,12 @@ pub fn is_rounded(written: &str) -> bool {
 }
 
 /// Returns true if a [`Value`] writes this number in any other way, such as `1.5` for `1.50`.
-#[must_use]
 pub fn is_rewritten(written: &str) -> bool {
     let number = written.parse::<Number>();
     !number.is_ok_and(|number| number.to_string() == written)
 }
 
 /// Returns the first number of a JSON text that [is rounded](is_rounded).
-#[must_use]
 pub fn rounded_number(json: &str) -> Option<String> {
     let mut first = None;
     replace_numbers(json, |written| {
@@ -50,21 +47,17 @@ pub fn rounded_number(json: &str) -> Option<String> {
 }
 
 /// Parses JSON. The chosen numbers become strings.
-///
-/// # Errors
-/// The text is not JSON, or is too deep.
+/// Fails if the text is not JSON, or is too deep.
 pub fn parse_quoting(json: &str, is_chosen: fn(&str) -> bool) -> serde_json::Result<Value> {
     serde_json::from_str(&replace_numbers(json, |written| is_chosen(written).then(|| format!("\"{written}\""))))
 }
 
 /// Turns the chosen numbers of a JSON text into marked strings.
-#[must_use]
 pub fn wrap(json: &str, is_chosen: fn(&str) -> bool) -> String {
     replace_numbers(json, |written| is_chosen(written).then(|| format!("\"{}{written}\"", *MARK)))
 }
 
 /// Returns the first number in a value that [`wrap`] has marked.
-#[must_use]
 pub fn wrapped_number(value: &Value) -> Option<&str> {
     match value {
         Value::String(text) => text.strip_prefix(&*MARK),
@@ -75,7 +68,6 @@ pub fn wrapped_number(value: &Value) -> Option<&str> {
 }
 
 /// Undoes [`wrap`], also in JSON that is itself inside of a string.
-#[must_use]
 pub fn unwrap(json: &str) -> String {
     let mut parts = json.split(&*MARK);
     let mut text = parts.next().unwrap_or_default().to_owned();
@@ -93,7 +85,6 @@ pub fn unwrap(json: &str) -> String {
 }
 
 /// Splits a text after the number with which it begins.
-#[must_use]
 pub fn split_number(text: &str) -> (&str, &str) {
     let end = text.find(|it| !matches!(it, '0'..='9' | '-' | '+' | '.' | 'e' | 'E'));
     text.split_at(end.unwrap_or(text.len()))

@@ -8,9 +8,7 @@ use super::digits::replace_numbers;
 const EXPONENT_MAX: u32 = 308;
 
 /// Parses JSON like serde_json without its feature `float_roundtrip`.
-///
-/// # Errors
-/// The text is not JSON, or has a number that is too large.
+/// Fails if the text is not JSON, or has a number that is too large.
 pub fn parse_inexactly(json: &str) -> serde_json::Result<Value> {
     serde_json::from_str(&replace_numbers(json, |written| {
         let is_integer = written.parse::<Number>().is_ok_and(|it| !it.is_f64());

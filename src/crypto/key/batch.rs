@@ -26,7 +26,6 @@ pub struct SignatureHint(pub(super) [u8; 32]);
 
 impl SignatureHint {
     /// Returns true if [`PublicKey::verify_for_batch`] is the fastest way to verify, as it is with AVX-512.
-    #[must_use]
     pub fn is_free() -> bool {
         #[cfg(curve25519_dalek_backend = "avx512")]
         if is_x86_feature_detected!("avx512ifma") && is_x86_feature_detected!("avx512vl") {
@@ -69,9 +68,7 @@ impl Equation {
 
 impl PublicKey {
     /// Like [`verify`](Self::verify), but also returns the hint with which others can verify the signature in a batch.
-    ///
-    /// # Errors
-    /// [`BadSignature`], for the same signatures.
+    /// Fails with [`BadSignature`], for the same signatures.
     pub fn verify_for_batch(
         &self,
         message: &[u8],

@@ -127,8 +127,6 @@ impl Jwk {
     ///
     /// Use this function only for a key that a user enters. Signed and replicated keys have only one valid form, which
     /// the `Deserialize` of [`Jwk`] reads.
-    ///
-    /// # Errors
     /// Fails if the text is not an Ed25519 public key.
     pub fn given(text: &str) -> Result<Self, JsonError> {
         let limits = Limits { bytes: text.len(), ..Limits::default() };
@@ -160,8 +158,6 @@ impl UncheckedJwk {
     }
 
     /// Checks the key, so that it can verify signatures.
-    ///
-    /// # Errors
     /// Fails if the bytes are not a valid public key.
     pub fn check(&self) -> Result<Jwk, PublicKeyError> {
         PublicKey::from_bytes(&self.0).map(Jwk)

@@ -41,8 +41,6 @@ pub enum PemError {
 
 impl SecretKey {
     /// Generates a new key with random bytes from the operating system.
-    ///
-    /// # Errors
     /// Fails if the operating system returns no random bytes.
     pub fn generate() -> Result<Self, GenerateKeyError> {
         let mut seed = Zeroizing::new([0; SEED_LEN]);

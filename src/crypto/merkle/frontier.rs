@@ -23,7 +23,6 @@ impl Frontier {
 
     /// Restores a tree from its size and its peaks, the largest first. Returns `None` if the number
     /// of peaks does not fit the size, or if the size is above [`Frontier::RESTORED_SIZE_MAX`].
-    #[must_use]
     pub fn from_peaks(size: u64, peaks: Vec<Digest>) -> Option<Self> {
         let count = usize::try_from(size.count_ones()).ok()?;
         (peaks.len() == count && size <= Self::RESTORED_SIZE_MAX).then_some(Self { size, peaks })
@@ -58,19 +57,16 @@ impl Frontier {
     }
 
     /// The number of leaves.
-    #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
 
     /// The roots of the complete subtrees, the largest first.
-    #[must_use]
     pub fn peaks(&self) -> &[Digest] {
         &self.peaks
     }
 
     /// Returns the root of the tree.
-    #[must_use]
     pub fn root(&self) -> Digest {
         root_of_peaks(self.peaks.iter().copied())
     }

@@ -11,8 +11,6 @@ pub trait SubtreeHashes {
 
     /// Returns the hash of the complete subtree that has 2^`level` leaves and begins with the leaf
     /// `index` * 2^`level`.
-    ///
-    /// # Errors
     /// Fails if the tree is too small or if reading fails.
     fn node(&self, level: u8, index: u64) -> Result<Digest, Self::Error>;
 }
@@ -76,8 +74,6 @@ pub fn root_of<N: SubtreeHashes>(nodes: &N, size: u64) -> Result<Digest, N::Erro
 
 /// Returns the proof that the leaf `index` is in the tree of the first `size` leaves: `PATH` of RFC
 /// 6962, section 2.1.1, beginning with the leaf's sibling.
-///
-/// # Errors
 /// Fails if the leaf does not exist or if `nodes` fails.
 pub fn inclusion_proof<N: SubtreeHashes>(
     nodes: &N,
@@ -102,8 +98,6 @@ pub fn inclusion_proof<N: SubtreeHashes>(
 /// `old` leaves: `PROOF` of RFC 6962, section 2.1.2. The proof is empty if both sizes are equal. It
 /// is also empty if `old` is 0, a case that the RFC does not define: every tree begins with the
 /// empty tree.
-///
-/// # Errors
 /// Fails if `old` is greater than `new` or if `nodes` fails.
 pub fn consistency_proof<N: SubtreeHashes>(nodes: &N, old: u64, new: u64) -> Result<Vec<Digest>, ProveError<N::Error>> {
     if old > new {

@@ -58,8 +58,6 @@ pub enum CheckpointError {
 
 impl CheckpointBody {
     /// Creates the checkpoint of the log `origin` whose tree has `size` leaves and the root `root`.
-    ///
-    /// # Errors
     /// Fails if the origin or an extension is not a line of text, or if the text is longer than
     /// [`CHECKPOINT_BYTES_MAX`].
     pub fn new(origin: String, size: u64, root: Digest, extensions: Vec<String>) -> Result<Self, CheckpointError> {
@@ -92,7 +90,6 @@ impl CheckpointBody {
         )
     }
 
-    #[must_use]
     pub fn to_text(&self) -> String {
         let root = STANDARD.encode(self.root);
         let mut text = format!("{}\n{}\n{root}\n", self.origin, self.size);
@@ -103,31 +100,26 @@ impl CheckpointBody {
         text
     }
 
-    #[must_use]
     pub fn origin(&self) -> &str {
         &self.origin
     }
 
     /// The number of leaves in the tree.
-    #[must_use]
     pub const fn size(&self) -> u64 {
         self.size
     }
 
-    #[must_use]
     pub const fn root(&self) -> &Digest {
         &self.root
     }
 
     /// The lines after the root, without their newlines.
-    #[must_use]
     pub fn extensions(&self) -> &[String] {
         &self.extensions
     }
 }
 
 /// Returns the bytes that a signature of a checkpoint covers: its whole text.
-#[must_use]
 pub fn signed_text(body: &CheckpointBody) -> Vec<u8> {
     body.to_text().into_bytes()
 }

@@ -36,7 +36,6 @@ pub struct KeyListError;
 
 impl KeyList {
     /// Returns `None` unless the keys are different, and a quorum is more than half of them but not more than all.
-    #[must_use]
     pub fn new(cluster: Digest, epoch: u64, quorum: u8, cosigners: Vec<PostQuantumCosigner>) -> Option<Self> {
         let count = u8::try_from(cosigners.len()).ok()?;
         let keys: BTreeSet<_> = cosigners.iter().map(PostQuantumCosigner::key).collect();
@@ -50,8 +49,6 @@ impl KeyList {
     }
 
     /// Parses the text of a list's note.
-    ///
-    /// # Errors
     /// Fails unless the text is exactly what `Display` writes for a list.
     pub fn parse(text: &str) -> Result<Self, KeyListError> {
         let read = || {
@@ -71,29 +68,24 @@ impl KeyList {
         list.ok_or(KeyListError)
     }
 
-    #[must_use]
     pub const fn cluster(&self) -> Digest {
         self.cluster
     }
 
-    #[must_use]
     pub const fn epoch(&self) -> u64 {
         self.epoch
     }
 
     /// The number of keys that must sign a checkpoint or another list.
-    #[must_use]
     pub const fn quorum(&self) -> u8 {
         self.quorum
     }
 
-    #[must_use]
     pub fn cosigners(&self) -> &[PostQuantumCosigner] {
         &self.cosigners
     }
 
     /// Signs the list with both keys of a seat. `cosigner` is the seat's public key for `secret`.
-    #[must_use]
     pub fn sign(&self, cosigner: &PostQuantumCosigner, seat_key: &SecretKey, secret: &PostQuantumSecret) -> Note {
         let text = self.to_string();
         let note_key = NoteKey::new(cosigner.name().to_owned(), seat_key.public());
@@ -114,7 +106,6 @@ impl fmt::Display for KeyList {
 
 impl PostQuantumCosigner {
     /// Returns true if the line is this key's valid signature of the list with this text.
-    #[must_use]
     pub fn has_signed_list(&self, text: &str, line: &SignatureLine) -> bool {
         self.signature_in(line).is_some_and(|signature| self.verifies(text.as_bytes(), signature))
     }

@@ -84,8 +84,6 @@ pub struct NoteKey {
 
 impl NoteKey {
     /// Names a key. The name should be a URL without its scheme.
-    ///
-    /// # Errors
     /// Fails if the name is empty or has spaces, plus signs or control characters.
     pub fn new(name: String, key: PublicKey) -> Result<Self, NameError> {
         Self::of_kind(name, key, NoteKeyKind::Note)
@@ -93,8 +91,6 @@ impl NoteKey {
 
     /// Names a key that cosigns checkpoints. With a cosignature, the signer confirms that the log only grew up to this
     /// checkpoint, and at what time the signer checked this.
-    ///
-    /// # Errors
     /// Fails like [`NoteKey::new`].
     pub fn cosigner(name: String, key: PublicKey) -> Result<Self, NameError> {
         Self::of_kind(name, key, NoteKeyKind::Cosignature)
@@ -106,24 +102,20 @@ impl NoteKey {
         Ok(Self { name, key, kind, id })
     }
 
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    #[must_use]
     pub const fn public_key(&self) -> &PublicKey {
         &self.key
     }
 
-    #[must_use]
     pub const fn id(&self) -> KeyId {
         self.id
     }
 
     /// Returns the key in the text form for verifiers, called *vkey*: the name, the key id, and the
     /// kind with the key's bytes.
-    #[must_use]
     pub fn vkey(&self) -> String {
         let encoded = STANDARD.encode(encoded(self.kind, &self.key));
         format!("{}+{}+{encoded}", self.name, self.id)
@@ -131,14 +123,12 @@ impl NoteKey {
 
     /// Returns the signature line for this key's `signature` of the note's text. This method does not verify the
     /// signature; use [`Note::verify`](super::Note::verify) for that.
-    #[must_use]
     pub fn line(&self, signature: &[u8; SIGNATURE_LEN]) -> SignatureLine {
         self.carry(signature.to_vec())
     }
 
     /// Returns the signature line of a [cosigner](Self::cosigner), whose signature covers a
     /// [`cosigned_text`].
-    #[must_use]
     pub fn line_at(&self, time_s: u64, signature: &[u8; SIGNATURE_LEN]) -> SignatureLine {
         self.carry([time_s.to_be_bytes().as_slice(), signature].concat())
     }
@@ -163,7 +153,6 @@ impl NoteKey {
 
 /// Returns the text that a cosignature covers: the time, in seconds since 1970, and the whole text
 /// of the checkpoint.
-#[must_use]
 pub fn cosigned_text(text: &str, time_s: u64) -> String {
     format!("cosignature/v1\ntime {time_s}\n{text}")
 }

@@ -7,13 +7,11 @@ use crate::key::PublicKey;
 
 /// Returns the name of the log. A restore starts a new incarnation with its own log. The restored log may lack entries
 /// that were already published, so if it had the old name, it would look like a forged version of the old log.
-#[must_use]
 pub fn log_origin(cluster: &Digest, incarnation: u64) -> String {
     format!("aegis/{cluster}/incarnation/{incarnation}")
 }
 
 /// Returns the name under which a seat signs notes.
-#[must_use]
 pub fn seat_key_name(cluster: &Digest, seat: &str) -> String {
     format!("aegis/{cluster}/{seat}")
 }
@@ -30,8 +28,6 @@ pub struct SeatKeys {
 
 impl SeatKeys {
     /// Creates the keys of the seat called `name`.
-    ///
-    /// # Errors
     /// Fails if `name` is not allowed in a note.
     pub fn new(cluster: &Digest, incarnation: u64, name: &str, key: PublicKey) -> Result<Self, NameError> {
         Ok(Self {

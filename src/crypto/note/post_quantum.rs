@@ -44,13 +44,11 @@ impl TryFrom<Vec<u8>> for PostQuantumKey {
 }
 
 impl PostQuantumKey {
-    #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
     /// Verifies the output of [`PostQuantumSecret::sign_digest`].
-    #[must_use]
     pub fn has_signed_digest(&self, digest: &Digest, signature: &[u8]) -> bool {
         self.verifies(digest.as_bytes(), signature)
     }
@@ -76,20 +74,17 @@ pub struct PostQuantumSecret(PqdsaKeyPair);
 
 impl PostQuantumSecret {
     /// Derives the key that a seat uses in a cluster.
-    #[must_use]
     pub fn derive(seat_key: &SecretKey, cluster: &Digest) -> Self {
         let seed = seat_key.derive("aegis/ml-dsa-44/1", cluster.as_bytes());
         let pair = PqdsaKeyPair::from_seed(&ML_DSA_44_SIGNING, seed.as_slice());
         Self(pair.expect("any 32 bytes are a seed"))
     }
 
-    #[must_use]
     pub fn public(&self) -> PostQuantumKey {
         PostQuantumKey(self.0.public_key().as_ref().to_vec())
     }
 
     /// Cosigns a checkpoint at a time in Unix seconds. Returns `None` if its origin has more than 255 bytes.
-    #[must_use]
     pub fn cosign(
         &self,
         cosigner: &PostQuantumCosigner,
@@ -101,7 +96,6 @@ impl PostQuantumSecret {
     }
 
     /// Signs a digest. Checkpoints and lists of keys are longer, so the signature is valid for neither.
-    #[must_use]
     pub fn sign_digest(&self, digest: &Digest) -> Vec<u8> {
         self.sign(digest.as_bytes())
     }
@@ -124,7 +118,6 @@ pub struct PostQuantumCosigner {
 
 impl PostQuantumCosigner {
     /// Names a key. Returns `None` if the name is not allowed in notes.
-    #[must_use]
     pub fn new(name: String, key: PostQuantumKey) -> Option<Self> {
         check_name(&name).ok()?;
         let id = KeyId::of(&name, &key.with_kind());
@@ -140,25 +133,21 @@ impl PostQuantumCosigner {
         Self::new(name.to_owned(), key).filter(|cosigner| cosigner.vkey() == vkey)
     }
 
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    #[must_use]
     pub const fn key(&self) -> &PostQuantumKey {
         &self.key
     }
 
     /// Returns the key in the text form for verifiers.
-    #[must_use]
     pub fn vkey(&self) -> String {
         let encoded = STANDARD.encode(self.key.with_kind());
         format!("{}+{}+{encoded}", self.name, self.id)
     }
 
     /// Returns true if the line is this key's valid cosignature of the checkpoint.
-    #[must_use]
     pub fn has_cosigned(&self, checkpoint: &CheckpointBody, line: &SignatureLine) -> bool {
         let timed = self.signature_in(line).and_then(<[u8]>::split_first_chunk);
         timed.is_some_and(|(time_s, signature)| {

@@ -59,8 +59,6 @@ pub enum KeySetupError {
 
 impl KeySecret {
     /// Draws a new secret. Use it for one joint key only.
-    ///
-    /// # Errors
     /// Fails if the operating system returns no random bytes.
     pub fn generate() -> Result<Self, RandomError> {
         let mut secret = Self([0; 32]);
@@ -69,19 +67,16 @@ impl KeySecret {
     }
 
     /// Restores a secret from the bytes that [`as_bytes`](Self::as_bytes) returned.
-    #[must_use]
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
     }
 
-    #[must_use]
     pub const fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
 
     /// Returns the seat's first message. `context` identifies the joint key and must be different for each one;
     /// `threshold` is the number of seats that can decrypt together.
-    #[must_use]
     pub fn announce(&self, context: &Digest, threshold: u8) -> Announcement {
         let commitments = commitments(&self.polynomial(context, threshold));
         Announcement {
@@ -129,8 +124,6 @@ fn commitments_digest(context: &Digest, commitments: &[Point]) -> Digest {
 impl KeySetup {
     /// Combines the announcements of all seats that take part. `context` and `threshold` must be those for which the
     /// seats have made them.
-    ///
-    /// # Errors
     /// Fails if fewer seats than the threshold take part, or if one of them has no usable reception key.
     pub fn new(
         context: Digest,
@@ -166,7 +159,6 @@ impl KeySetup {
         self.previous.as_ref()
     }
 
-    #[must_use]
     pub const fn threshold(&self) -> u8 {
         self.threshold
     }

@@ -69,8 +69,6 @@ pub enum BallotProofError {
 
 impl EncryptedBallot {
     /// Encrypts the choices of a voter: one for each option, in the order of the options.
-    ///
-    /// # Errors
     /// Fails if the choices break the rule, or if the operating system returns no random bytes.
     pub fn encrypt(
         context: &BallotContext<'_>,
@@ -81,8 +79,6 @@ impl EncryptedBallot {
     }
 
     /// Like [`encrypt`](Self::encrypt), but the same seed always gives the same ballot.
-    ///
-    /// # Errors
     /// Fails if the choices break the rule.
     pub fn from_seed(
         context: &BallotContext<'_>,
@@ -131,26 +127,22 @@ impl EncryptedBallot {
     }
 
     /// Wraps bytes that somebody has sent. They can be anything, so [`verify`](Self::verify) them.
-    #[must_use]
     pub const fn from_bytes(bytes: Vec<u8>) -> Self {
         Self(bytes)
     }
 
-    #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0
     }
 
     /// Returns the beginning of the ballot's SHA-256, by which a voter recognises the ballot. It does not tell the
     /// choice.
-    #[must_use]
     pub fn code(&self) -> String {
         self.digest_prefix(CODE_LEN)
     }
 
     /// Returns the first half of the [code](Self::code), which is all that older versions show. It is enough to find a
     /// ballot, but too short to check a device, which could search for two ballots with the same short code.
-    #[must_use]
     pub fn short_code(&self) -> String {
         self.digest_prefix(SHORT_CODE_LEN)
     }
@@ -162,8 +154,6 @@ impl EncryptedBallot {
     }
 
     /// Returns the ciphertexts of a ballot whose proof was verified before.
-    ///
-    /// # Errors
     /// Fails if the bytes do not begin with ciphertexts for so many options.
     pub fn ciphertexts(bytes: &[u8], options: usize) -> Result<Ciphertexts, BallotProofError> {
         let (expected, found) = (options.saturating_mul(CIPHERTEXT_LEN), bytes.len());
@@ -176,7 +166,6 @@ impl EncryptedBallot {
     }
 
     /// Returns the bytes that [`ciphertexts`](Self::ciphertexts) reads.
-    #[must_use]
     pub fn encoded_ciphertexts(&self, options: usize) -> &[u8] {
         let len = options.saturating_mul(CIPHERTEXT_LEN);
         self.0.get(..len).unwrap_or(&self.0)

@@ -33,7 +33,6 @@ pub struct DifferentOptions {
 
 impl Ciphertexts {
     /// Returns the sum of no ballots.
-    #[must_use]
     pub fn zero(options: usize) -> Self {
         let identity = Point(RistrettoPoint::identity());
         let zero = Ciphertext { pad: identity, data: identity };
@@ -41,20 +40,16 @@ impl Ciphertexts {
     }
 
     /// The number of options.
-    #[must_use]
     pub const fn options(&self) -> usize {
         self.0.len()
     }
 
     /// Returns true if a ciphertext has the random number 0, so that it hides nothing.
-    #[must_use]
     pub fn is_readable(&self) -> bool {
         self.0.iter().any(|it| it.pad.0.is_identity())
     }
 
     /// Adds a verified ballot to this sum.
-    ///
-    /// # Errors
     /// Fails if the ballot has another number of options. The sum is then unchanged.
     pub fn add(&mut self, ballot: &Self) -> Result<(), DifferentOptions> {
         for (sum, ciphertext) in self.pairs(ballot)? {
@@ -65,8 +60,6 @@ impl Ciphertexts {
     }
 
     /// Subtracts a ballot that was added before, for example because the voter has replaced it.
-    ///
-    /// # Errors
     /// Fails if the ballot has another number of options. The sum is then unchanged.
     pub fn remove(&mut self, ballot: &Self) -> Result<(), DifferentOptions> {
         for (sum, ciphertext) in self.pairs(ballot)? {

@@ -32,8 +32,6 @@ pub enum Verdict {
 impl Complaint {
     /// Complains about the share that a deal has for this seat. The complaint makes the share public, so use this only
     /// after [`Deal::check_share`] has failed.
-    ///
-    /// # Errors
     /// Fails if the operating system returns no random bytes.
     pub fn new(setup: &KeySetup, deal: &Deal, seat: SeatNo, secret: &KeySecret) -> Result<Self, RandomError> {
         Self::new_with(setup, deal, seat, secret, &mut OperatingSystem)
@@ -54,18 +52,15 @@ impl Complaint {
         Ok(Self { seat, dealer: deal.dealer(), exchanged, proof })
     }
 
-    #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.seat
     }
 
-    #[must_use]
     pub const fn dealer(&self) -> SeatNo {
         self.dealer
     }
 
     /// Decides whether the dealer or the complaining seat is wrong. `deal` must have passed [`Deal::check`].
-    #[must_use]
     pub fn judge(&self, setup: &KeySetup, deal: &Deal) -> Verdict {
         let proved = self.dealer == deal.dealer()
             && setup.reception_key(self.seat).is_some_and(|key| {

@@ -20,7 +20,6 @@ pub struct BallotContext<'a> {
 }
 
 impl BallotContext<'_> {
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Hasher::tagged("aegis/secret-ballot/context/1")
             .digest(&self.cluster)

@@ -75,8 +75,6 @@ pub struct WrongShare {
 
 impl Deal {
     /// Makes the deal that the seat has announced.
-    ///
-    /// # Errors
     /// Fails if the seat has not announced this secret, or if the operating system returns no random bytes.
     pub fn new(setup: &KeySetup, dealer: SeatNo, secret: &KeySecret) -> Result<Self, DealError> {
         Self::new_with(setup, dealer, secret, &mut OperatingSystem)
@@ -94,8 +92,6 @@ impl Deal {
     }
 
     /// Deals the seat's share of an existing key, for a [resharing](KeySetup::resharing).
-    ///
-    /// # Errors
     /// Fails if the share belongs to another key, or if the operating system returns no random bytes.
     pub fn reshare(setup: &KeySetup, share: &KeyShare) -> Result<Self, DealError> {
         let random = &mut OperatingSystem;
@@ -124,15 +120,12 @@ impl Deal {
         Ok(Self { contents, proof })
     }
 
-    #[must_use]
     pub const fn dealer(&self) -> SeatNo {
         self.contents.dealer
     }
 
     /// Checks everything that can be checked without a secret. Whether a share is right is known only to the seat that
     /// receives it.
-    ///
-    /// # Errors
     /// Fails if the deal does not fit the setup, or if its proof is invalid.
     pub fn check(&self, setup: &KeySetup) -> Result<(), DealError> {
         let dealer = self.dealer();
@@ -154,8 +147,6 @@ impl Deal {
     }
 
     /// Decrypts the share of a seat and checks that it fits the commitments.
-    ///
-    /// # Errors
     /// Fails if the dealer has dealt a wrong share, or none.
     pub fn check_share(&self, setup: &KeySetup, seat: SeatNo, secret: &KeySecret) -> Result<(), WrongShare> {
         self.share(setup, seat, secret).map(|_| ())

@@ -55,8 +55,6 @@ pub struct DecryptedSum(pub(super) Point);
 
 impl PartialDecryption {
     /// Decrypts sums with the share of one seat. `context` identifies the vote; the proof is valid for it only.
-    ///
-    /// # Errors
     /// Fails if the operating system returns no random bytes.
     pub fn new(share: &KeyShare, sums: &Ciphertexts, context: &Digest) -> Result<Self, RandomError> {
         Self::new_with(share, sums, context, &mut OperatingSystem)
@@ -77,14 +75,11 @@ impl PartialDecryption {
         Ok(Self { seat, points, proof })
     }
 
-    #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.seat
     }
 
     /// Checks that the seat has decrypted these sums with its share of the joint secret.
-    ///
-    /// # Errors
     /// Fails if the seat has no share, or if the proof is invalid.
     pub fn verify(&self, key: &KeyRecord, sums: &Ciphertexts, context: &Digest) -> Result<(), FalsePartialDecryption> {
         let seat = self.seat;
@@ -106,8 +101,6 @@ fn pads(sums: &Ciphertexts) -> Vec<Point> {
 impl KeyRecord {
     /// Combines partial decryptions, each of which must have passed [`PartialDecryption::verify`]. If there are more
     /// than the threshold, those of the first seats are used.
-    ///
-    /// # Errors
     /// Fails if there are fewer partial decryptions than the threshold, if one is for other sums, or if the public
     /// shares do not belong to the joint key.
     pub fn combine<'a>(
@@ -149,14 +142,12 @@ impl KeyRecord {
 
 impl DecryptedSum {
     /// Returns true if the sum is `count`. This takes one multiplication.
-    #[must_use]
     pub fn is(&self, count: u64) -> bool {
         self.0.0 == multiple(count)
     }
 
     /// Finds the sum, which is at most `max`. The time and the memory grow with the square root of `max`: a million
     /// takes some milliseconds. Returns `None` if the sum is greater.
-    #[must_use]
     pub fn count(&self, max: u64) -> Option<u64> {
         // Baby steps and giant steps (Shanks). Every number up to `max` is a multiple of `stride` plus a smaller rest.
         let stride = max.isqrt().saturating_add(1);

@@ -36,12 +36,10 @@ pub struct KeyShare {
 
 impl JointKey {
     /// Returns `None` unless the bytes are the canonical encoding of a point other than the identity.
-    #[must_use]
     pub fn from_bytes(bytes: &[u8; 32]) -> Option<Self> {
         Point::from_bytes(bytes).and_then(Self::new)
     }
 
-    #[must_use]
     pub fn to_bytes(&self) -> [u8; 32] {
         self.0.to_bytes()
     }
@@ -63,12 +61,10 @@ impl<'de> Deserialize<'de> for JointKey {
 }
 
 impl KeyRecord {
-    #[must_use]
     pub const fn key(&self) -> JointKey {
         self.key
     }
 
-    #[must_use]
     pub const fn threshold(&self) -> u8 {
         self.threshold
     }
@@ -80,7 +76,6 @@ impl KeyRecord {
 
     /// Returns the digest that the seats sign: the joint key, the threshold, and the number and the public share of each
     /// seat.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         let point = |point: &Point| Digest::from_bytes(point.to_bytes());
         let hasher = Hasher::tagged("aegis/joint-key/record/1").digest(&point(&self.key.0)).u8(self.threshold);
@@ -94,7 +89,6 @@ impl KeyRecord {
 }
 
 impl KeyShare {
-    #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.seat
     }

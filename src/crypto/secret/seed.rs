@@ -27,8 +27,6 @@ pub struct ParseSeedError;
 
 impl BallotSeed {
     /// Draws a new seed. Use it for one ballot only.
-    ///
-    /// # Errors
     /// Fails if the operating system returns no random bytes.
     pub fn generate() -> Result<Self, RandomError> {
         let mut seed = Self([0; SEED_LEN]);
@@ -37,7 +35,6 @@ impl BallotSeed {
     }
 
     /// Returns the seed as people read and type it.
-    #[must_use]
     pub fn reveal(self) -> String {
         in_groups(&self.0)
     }

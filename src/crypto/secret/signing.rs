@@ -53,7 +53,6 @@ impl From<frost_ed25519::Error> for SigningError {
 
 impl JointKey {
     /// Returns the Ed25519 key of the signer with this id.
-    #[must_use]
     pub fn signing_key(&self, signer: &Digest) -> PublicKey {
         let key = derived(self.point(), &self.offset(signer));
         PublicKey::from_bytes(&key).expect("a hash does not cancel the key that it covers")
@@ -86,7 +85,6 @@ fn array<const N: usize>(bytes: Vec<u8>) -> [u8; N] {
 }
 
 impl SigningNonces {
-    /// # Errors
     /// Fails if the operating system returns no random bytes.
     pub fn generate(share: &KeyShare) -> Result<Self, RandomError> {
         let mut random = Zeroizing::new([0; 64]);
@@ -99,7 +97,6 @@ impl SigningNonces {
         Self(round1::commit(&secret, &mut DrawnBytes(random)).0)
     }
 
-    #[must_use]
     pub fn commitment(&self) -> NonceCommitment {
         let commitments = self.0.commitments();
         let points = [commitments.hiding(), commitments.binding()];
@@ -132,7 +129,6 @@ pub struct SigningSession<'a> {
 }
 
 impl<'a> SigningSession<'a> {
-    /// # Errors
     /// Fails if a commitment is invalid.
     pub fn new(
         record: &'a KeyRecord,
@@ -161,7 +157,6 @@ impl<'a> SigningSession<'a> {
         })
     }
 
-    /// # Errors
     /// Fails if the session has too few seats, or does not have the commitment to these nonces.
     pub fn sign(&self, share: &KeyShare, nonces: SigningNonces) -> Result<SignatureShare, SigningError> {
         let key = KeyPackage::new(
@@ -175,7 +170,6 @@ impl<'a> SigningSession<'a> {
         Ok(SignatureShare(array(share.serialize())))
     }
 
-    /// # Errors
     /// Fails unless the share is the one that this seat must make in this session.
     pub fn verify(&self, seat: SeatNo, share: &SignatureShare) -> Result<(), SigningError> {
         Ok(frost_core::verify_signature_share(
@@ -188,8 +182,6 @@ impl<'a> SigningSession<'a> {
     }
 
     /// Returns the Ed25519 signature.
-    ///
-    /// # Errors
     /// Fails unless each seat of the session has a valid share.
     pub fn combine(&self, shares: &BTreeMap<SeatNo, SignatureShare>) -> Result<[u8; SIGNATURE_LEN], SigningError> {
         let (mut parsed, mut keys) = (BTreeMap::new(), BTreeMap::new());

@@ -42,8 +42,6 @@ fn factors(setup: &KeySetup, deals: &[&Deal]) -> Vec<Scalar> {
 impl KeyRecord {
     /// Adds up the deals that everybody accepts. Each must have passed [`Deal::check`], and no valid complaint may be
     /// against it.
-    ///
-    /// # Errors
     /// Fails if there are too few deals.
     pub fn from_deals<'a>(setup: &KeySetup, deals: impl IntoIterator<Item = &'a Deal>) -> Result<Self, KeyRecordError> {
         let deals: Vec<&Deal> = deals.into_iter().collect();
@@ -78,8 +76,6 @@ impl KeyRecord {
 
 impl KeyShare {
     /// Decrypts and adds up the shares of a seat. `deals` must be the same as for the [`KeyRecord`].
-    ///
-    /// # Errors
     /// Fails if a deal has no valid share for the seat.
     pub fn from_deals<'a>(
         setup: &KeySetup,

@@ -28,8 +28,6 @@ pub struct Adviser<'a> {
 
 impl Adviser<'_> {
     /// Returns `None` if the archive does not show the proposal.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn advise(&self, no: ProposalNo) -> Result<Option<Advice>, ArchiveError> {
         let archive = self.archive;
@@ -106,8 +104,6 @@ impl Adviser<'_> {
 }
 
 /// Replays the forecasts on the last votes of a space. `None` stands for `default`.
-///
-/// # Errors
 /// Fails if the archive cannot be read.
 pub fn forecast_quality(
     archive: &dyn Archive,

@@ -75,13 +75,11 @@ pub struct GivenReason {
 pub struct ProposalText(String);
 
 impl ProposalText {
-    #[must_use]
     pub fn new(parts: &[&str]) -> Self {
         Self(shortened(&parts.join(" "), TEXT_CHARS_MAX))
     }
 
     /// Asks what the text leaves open.
-    #[must_use]
     pub fn questions_prompt(&self) -> ModelPrompt {
         ModelPrompt {
             instructions: format!(
@@ -96,7 +94,6 @@ impl ProposalText {
     }
 
     /// Returns `None` if the answer has no list of questions.
-    #[must_use]
     pub fn checked_questions(&self, answer: &str) -> Option<CheckedItems<String>> {
         let question = |item: &Value| own_words(item, &self.0);
         let questions = last_list(answer, "questions")?;
@@ -113,7 +110,6 @@ pub struct SideReasons {
 
 impl SideReasons {
     /// Takes evenly spaced reasons if there are too many. Each voter must have at most one.
-    #[must_use]
     pub fn new(side: Choice, all: &[GivenReason]) -> Self {
         let taken = all.len().min(REASONS_MAX);
         let reasons = (0..taken).map(|index| &all[index * all.len() / taken]);
@@ -126,13 +122,11 @@ impl SideReasons {
         self.reasons = self.reasons.drain(..).step_by(2).collect();
     }
 
-    #[must_use]
     pub const fn taken(&self) -> usize {
         self.reasons.len()
     }
 
     /// The model gets the numbers of the ballots, and not the voters' names.
-    #[must_use]
     pub fn prompt(&self, text: &ProposalText) -> ModelPrompt {
         let reasons = self.reasons.iter();
         let reasons = reasons.map(|it| json!({"ballot": it.vote.number, "reason": it.text}));
@@ -162,7 +156,6 @@ impl SideReasons {
     }
 
     /// Returns `None` if the answer has no list of points.
-    #[must_use]
     pub fn checked_points(&self, answer: &str) -> Option<CheckedItems<SummaryPoint>> {
         let is_same = |a: &SummaryPoint, b: &SummaryPoint| a.point == b.point || a.quotation == b.quotation;
         let points = last_list(answer, "points")?;

@@ -122,7 +122,6 @@ impl fmt::Display for DeletionList {
 }
 
 /// Joins two lists, also if they have lines that this version cannot read. Leaves out the passages of deleted drafts.
-#[must_use]
 pub fn merge_deletion_lists(a: &str, b: &str) -> String {
     let lines: BTreeSet<_> = a.lines().chain(b.lines()).collect();
     let is_needed = |line: &&&str| {

@@ -144,7 +144,6 @@ impl Objects {
         self.cache.get(key)
     }
 
-    #[must_use]
     pub fn summary(&self, key: &ObjectKey) -> Option<&ObjectSummary> {
         self.entries.get(key).map(|entry| &entry.summary)
     }
@@ -162,7 +161,6 @@ impl Objects {
     }
 
     /// Returns the draft that was submitted as a proposal.
-    #[must_use]
     pub fn draft_of(&self, proposal: ProposalNo) -> Option<&ObjectKey> {
         // The keys of drafts come first.
         let drafts = self.entries.range(..ObjectKey::Thread(ProposalNo(0)));
@@ -171,13 +169,11 @@ impl Objects {
     }
 
     /// Returns the writer with which to prepare the next change.
-    #[must_use]
     pub fn writer(&self) -> Writer {
         Writer { replica: ReplicaId::new(self.replica.to_be_bytes()), now_ms: self.now_ms }
     }
 
     /// Returns a random number of this process, and a [position](ObjectSummary::sequence) that only later changes exceed.
-    #[must_use]
     pub const fn position(&self) -> (u64, u64) {
         (self.replica, self.sequence)
     }

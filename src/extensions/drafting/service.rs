@@ -65,7 +65,6 @@ pub struct DraftingHealth {
 
 impl Drafting {
     /// Creates the service. It reads its folder with the first request, and creates it with the first object.
-    #[must_use]
     pub fn new(dir: PathBuf, cluster: Arc<dyn DraftCluster>) -> Arc<Self> {
         let (sender, receiver) = mpsc::channel(OUTGOING_MAX);
         Arc::new(Self {
@@ -82,7 +81,6 @@ impl Drafting {
     }
 
     /// Returns true if this node has ever stored an object.
-    #[must_use]
     pub fn is_used(&self) -> bool {
         self.had_folder || self.worker.status.borrow().files > 0
     }
@@ -180,13 +178,11 @@ impl Drafting {
     }
 
     /// Subscribes to the changes of an object. Call this before reading it, so that no change is missed in between.
-    #[must_use]
     pub fn watch(&self, key: &ObjectKey) -> watch::Receiver<()> {
         self.worker.watch(key)
     }
 
     /// Subscribes to the changes of all objects.
-    #[must_use]
     pub fn watch_all(&self) -> watch::Receiver<()> {
         self.worker.any_change.subscribe()
     }
@@ -221,7 +217,6 @@ impl Drafting {
 
     /// Returns for how long no leader has confirmed this node's tables, even across restarts. While there is a leader,
     /// this is about an hour at most.
-    #[must_use]
     pub fn unconfirmed_for(&self) -> Duration {
         let confirmed_ms = self.worker.status.borrow().confirmed_ms;
         let since_ms = confirmed_ms.or_else(|| self.cluster.leaderless_since_ms());
@@ -229,7 +224,6 @@ impl Drafting {
         Duration::from_millis(lasted_ms.unwrap_or(0))
     }
 
-    #[must_use]
     pub fn health(&self) -> DraftingHealth {
         let differences = self.differences.borrow();
         let lasting = differences.iter();

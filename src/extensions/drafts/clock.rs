@@ -18,7 +18,6 @@ use crate::limits::SINGLE_TAGS_MAX;
 pub struct ReplicaId([u8; 8]);
 
 impl ReplicaId {
-    #[must_use]
     pub const fn new(random: [u8; 8]) -> Self {
         Self(random)
     }
@@ -47,7 +46,6 @@ pub struct VersionVector(BTreeMap<ReplicaId, u64>);
 
 impl VersionVector {
     /// Whether this state contains every change of the other one.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         other.latest().all(|tag| self.contains(tag))
     }

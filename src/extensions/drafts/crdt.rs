@@ -62,18 +62,15 @@ impl ChangesV1 {
 
 impl Delta {
     /// Deletes an object for good. This wins over all other changes.
-    #[must_use]
     pub const fn deletion() -> Self {
         Self(DeltaFormat::Deletion)
     }
 
     /// Whether the delta changes nothing, like that of a repeated request.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         matches!(&self.0, DeltaFormat::V1(changes) if changes.since.covers(&changes.until))
     }
 
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         postcard::to_stdvec(self).expect("a delta can be encoded")
     }
@@ -112,29 +109,24 @@ pub struct Crdt {
 }
 
 impl Crdt {
-    #[must_use]
     pub const fn clock(&self) -> &VersionVector {
         &self.clock
     }
 
-    #[must_use]
     pub fn version(&self) -> Version {
         self.clock.clone().into()
     }
 
-    #[must_use]
     pub fn knows(&self, version: &Version) -> bool {
         version.is_within(&self.clock)
     }
 
     /// Whether the object was deleted, or has a change that the version lacks.
-    #[must_use]
     pub fn has_news_for(&self, version: &Version) -> bool {
         self.is_deleted || !version.vector().covers(&self.clock)
     }
 
     /// Replicas have the same digest if they have applied the same changes.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Hasher::tagged("aegis/draft-state/v1")
             .u8(self.is_deleted.into())
@@ -142,25 +134,21 @@ impl Crdt {
             .finish()
     }
 
-    #[must_use]
     pub const fn is_deleted(&self) -> bool {
         self.is_deleted
     }
 
-    #[must_use]
     pub const fn changed_at_ms(&self) -> u64 {
         self.changed_at_ms
     }
 
     /// Returns the authors of all comments and suggestions.
-    #[must_use]
     pub fn authors(&self) -> BTreeSet<&AgentId> {
         let notes = self.map.values().filter_map(MapEntry::authorship);
         notes.map(|(_, author, _)| author).collect()
     }
 
     /// Removes the comments and suggestions that an agent wrote until the given time.
-    #[must_use]
     pub fn erase_author(&self, writer: &Writer, agent: &AgentId, until_ms: u64) -> Delta {
         let mut operation = self.operation(writer);
         for (id, author, at_ms) in self.map.tagged().filter_map(|(_, it)| it.authorship()) {
@@ -180,7 +168,6 @@ impl Crdt {
     }
 
     /// Deletes comments, suggestions and copies again that a restore has brought back.
-    #[must_use]
     pub fn delete_notes(&self, writer: &Writer, ids: &BTreeSet<NoteId>) -> Delta {
         let mut operation = self.operation(writer);
         for id in ids {
@@ -191,7 +178,6 @@ impl Crdt {
     }
 
     /// Lets people edit and submit a draft again whose proposal a restore has lost.
-    #[must_use]
     pub fn remove_submission(&self, writer: &Writer) -> Delta {
         let mut operation = self.operation(writer);
         operation.remove(&MapKey::Submission);
@@ -199,7 +185,6 @@ impl Crdt {
     }
 
     /// Returns what a replica with the given state lacks. It contains no deleted content.
-    #[must_use]
     pub fn delta_since(&self, known: &VersionVector) -> Delta {
         if self.is_deleted {
             return Delta::deletion();

@@ -36,7 +36,6 @@ impl Crdt {
     }
 
     /// Replaces those of the passages that this copy still has by a mark. All nodes with this copy make the same edit.
-    #[must_use]
     pub fn delete_passages(&self, writer: &Writer, passages: &BTreeSet<DeletedPassage>) -> Delta {
         let mut operation = self.operation(writer);
         for field in DraftText::ALL {
@@ -63,7 +62,6 @@ impl Crdt {
     }
 
     /// Whether one of the deletions came after this copy of a shared object.
-    #[must_use]
     pub fn is_deleted_by(&self, deletions: &BTreeSet<SharedDeletion>) -> bool {
         let generation = Shared::of(self).generation();
         let mut registrations = self.map().tags(&MapKey::Declaration(generation));

@@ -117,17 +117,14 @@ impl<'a> DraftState<'a> {
         Ok(Self { crdt, owner, created_at_ms })
     }
 
-    #[must_use]
     pub const fn owner(&self) -> &'a AgentId {
         self.owner
     }
 
-    #[must_use]
     pub const fn created_at_ms(&self) -> u64 {
         self.created_at_ms
     }
 
-    #[must_use]
     pub fn expires_at_ms(&self) -> u64 {
         match self.submission() {
             Some(submission) => submission.at_ms.saturating_add(KEPT_AFTER_SUBMISSION_MS),
@@ -135,12 +132,10 @@ impl<'a> DraftState<'a> {
         }
     }
 
-    #[must_use]
     pub fn text(&self, field: DraftText) -> String {
         self.crdt.text(field).text()
     }
 
-    #[must_use]
     pub fn texts(&self) -> Texts {
         Texts {
             title: self.text(DraftText::Title),
@@ -160,7 +155,6 @@ impl<'a> DraftState<'a> {
     }
 
     /// The owner is not in this list.
-    #[must_use]
     pub fn editors(&self) -> Vec<&'a AgentId> {
         self.list(|entry| match entry {
             MapEntry::Editor(agent) => Some(agent),
@@ -168,7 +162,6 @@ impl<'a> DraftState<'a> {
         })
     }
 
-    #[must_use]
     pub fn supporters(&self) -> Vec<&'a AgentId> {
         self.list(|entry| match entry {
             MapEntry::Supporter(agent) => Some(agent),
@@ -177,7 +170,6 @@ impl<'a> DraftState<'a> {
     }
 
     /// The oldest copy comes first.
-    #[must_use]
     pub fn kept(&self) -> Vec<&'a KeptCopy> {
         let mut copies = self.list(|entry| match entry {
             MapEntry::Kept(copy) => Some(copy),
@@ -191,29 +183,24 @@ impl<'a> DraftState<'a> {
         self.crdt.map().values().filter_map(select).collect()
     }
 
-    #[must_use]
     pub fn comments(&self) -> Vec<CommentView> {
         NoteReader::new(self.crdt).comments()
     }
 
-    #[must_use]
     pub fn suggestions(&self) -> Vec<SuggestionView> {
         NoteReader::new(self.crdt).suggestions()
     }
 
-    #[must_use]
     pub fn method(&self) -> Option<&'a str> {
         let (_, method) = self.crdt.map().register(RegisterName::Method)?;
         (!method.is_empty()).then_some(method)
     }
 
-    #[must_use]
     pub fn period_s(&self) -> Option<u64> {
         let (_, period_s) = self.crdt.map().register(RegisterName::Period)?;
         period_s.parse().ok().filter(|period_s| *period_s > 0)
     }
 
-    #[must_use]
     pub fn role(&self, agent: &AgentId) -> DraftRole {
         if agent == self.owner {
             DraftRole::Owner
@@ -224,7 +211,6 @@ impl<'a> DraftState<'a> {
         }
     }
 
-    #[must_use]
     pub fn submission(&self) -> Option<&'a DraftSubmission> {
         let entries = self.crdt.map().get(&MapKey::Submission);
         let submissions = entries.filter_map(|entry| match entry {
@@ -235,7 +221,6 @@ impl<'a> DraftState<'a> {
     }
 
     /// Whether the texts have edits that the submitted version lacks.
-    #[must_use]
     pub fn has_unsubmitted_edits(&self) -> bool {
         self.submission().is_some_and(|submission| {
             let mut texts = DraftText::ALL.iter().map(|field| self.crdt.text(*field));
@@ -244,7 +229,6 @@ impl<'a> DraftState<'a> {
     }
 
     /// The `jti` of the proposal. It is the same on every node and device, so a draft becomes at most one proposal.
-    #[must_use]
     pub fn jti(&self, id: &DraftId) -> String {
         format!("{id}.{}", self.refusals())
     }

@@ -19,7 +19,6 @@ pub struct Texts {
 }
 
 impl Texts {
-    #[must_use]
     pub fn get(&self, field: DraftText) -> &str {
         match field {
             DraftText::Title => &self.title,
@@ -86,7 +85,6 @@ pub enum SharedKind {
 impl SharedKind {
     pub const ALL: [Self; 4] = [Self::GCounter, Self::PnCounter, Self::OrSet, Self::LwwRegister];
 
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::GCounter => "g_counter",

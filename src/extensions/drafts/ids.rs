@@ -55,7 +55,6 @@ macro_rules! checked_ids {
         pub struct $name(String);
 
         impl $name {
-            #[must_use]
             pub fn as_str(&self) -> &str {
                 &self.0
             }
@@ -100,7 +99,6 @@ checked_ids! {
 }
 
 impl DraftId {
-    #[must_use]
     pub fn derive(owner: &AgentId, request: &str) -> Self {
         Self(derived("d-", owner, request))
     }
@@ -133,7 +131,6 @@ pub enum DraftText {
 impl DraftText {
     pub const ALL: [Self; 3] = [Self::Title, Self::Text, Self::Options];
 
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Title => "title",

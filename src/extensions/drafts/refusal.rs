@@ -25,7 +25,6 @@ pub enum DraftRefusal {
 }
 
 impl DraftRefusal {
-    #[must_use]
     pub const fn code(&self) -> ProblemCode {
         match self {
             Self::NotFound(_) => ProblemCode::NotFound,

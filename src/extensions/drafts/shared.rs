@@ -40,7 +40,6 @@ pub struct Shared<'a> {
 }
 
 impl<'a> Shared<'a> {
-    #[must_use]
     pub fn of(crdt: &'a Crdt) -> Self {
         let entries = crdt.map().get(&MapKey::Generation);
         let generations = entries.filter_map(|entry| match entry {
@@ -66,17 +65,14 @@ impl<'a> Shared<'a> {
     }
 
     /// Returns `None` if the object was not registered, or was removed.
-    #[must_use]
     pub fn kind(&self) -> Option<SharedKind> {
         self.declaration().map(|(kind, _)| kind)
     }
 
-    #[must_use]
     pub fn creator(&self) -> Option<&'a AgentId> {
         self.declaration().map(|(_, creator)| creator)
     }
 
-    #[must_use]
     pub fn value(&self) -> Option<SharedValue> {
         let totals = || self.crdt.map().values().filter_map(|it| self.total(it));
         let added = || totals().map(|(added, _)| i128::from(added)).sum::<i128>();
@@ -93,7 +89,6 @@ impl<'a> Shared<'a> {
     }
 
     /// Returns a time for a new write, which is later than that of the present value.
-    #[must_use]
     pub fn write_time_ms(&self, writer: &Writer) -> u64 {
         self.written_ms().map_or(0, |written| written.saturating_add(1)).max(writer.now_ms)
     }

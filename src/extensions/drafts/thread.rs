@@ -18,7 +18,6 @@ impl<'a> Thread<'a> {
         }
     }
 
-    #[must_use]
     pub fn comments(&self) -> Vec<CommentView> {
         NoteReader::new(self.0).comments()
     }

@@ -37,7 +37,6 @@ pub enum SuggestionStatus {
 }
 
 impl SuggestionStatus {
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Open => "open",

@@ -106,7 +106,6 @@ fn reads(script: &str, name: &str) -> bool {
 }
 
 /// Returns the positions, from 1, of the arguments that seem to contain a password, by the tests for variables.
-#[must_use]
 pub fn secret_arguments(arguments: &[String]) -> Vec<usize> {
     let names_secret = |name: &str| {
         let name = name.trim_start_matches('-').replace('-', "_").to_uppercase();

@@ -248,7 +248,6 @@ impl<A: Clone + Eq> Gossip<A> {
     }
 
     /// The time at which [`Self::poll`] has work, unless something happens before.
-    #[must_use]
     pub fn deadline(&self) -> Duration {
         let free = self.neighbours.iter().filter(|it| !it.is_being_called);
         let due = free.filter_map(|neighbour| neighbour.due);

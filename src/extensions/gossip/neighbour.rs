@@ -66,13 +66,11 @@ impl<A> Neighbour<A> {
         }
     }
 
-    #[must_use]
     pub fn is_permanent(&self) -> bool {
         self.role == NeighbourRole::Permanent
     }
 
     /// Whether it answered the last call.
-    #[must_use]
     pub const fn is_answering(&self) -> bool {
         self.round_trip.is_some() && self.failures == 0
     }

@@ -13,7 +13,6 @@ use crate::random::first_bits;
 pub struct Network(u64);
 
 impl Network {
-    #[must_use]
     pub fn of(address: IpAddr) -> Self {
         Self(match address.to_canonical() {
             IpAddr::V4(address) => 4 << 32 | u64::from(address.to_bits() >> 16),
@@ -25,7 +24,6 @@ impl Network {
     }
 
     /// A network of one server. Mirrors with private addresses usually share a /16, and have one operator.
-    #[must_use]
     pub fn of_server(address: SocketAddr) -> Self {
         Self(1 << 63 | first_bits(&Digest::of(address.to_string())))
     }

@@ -69,7 +69,6 @@ pub struct SpreadReport {
 }
 
 /// Lets one honest mirror learn the news after the warm-up, and runs until all honest mirrors know it.
-#[must_use]
 pub fn spread(scenario: GossipScenario, news: News) -> SpreadReport {
     let mut world = MirrorWorld::new(scenario);
     world.run_until(scenario.warmup);
@@ -96,7 +95,6 @@ pub fn spread(scenario: GossipScenario, news: News) -> SpreadReport {
 
 /// Runs for an hour without news or a partition after the warm-up. Returns the bytes that the average honest mirror would send in a
 /// day, if each call needs a new TLS connection.
-#[must_use]
 pub fn idle_bytes_per_day(scenario: GossipScenario) -> u64 {
     let mut world = MirrorWorld::new(GossipScenario { partition: Duration::ZERO, ..scenario });
     world.run_until(scenario.warmup);

@@ -62,7 +62,6 @@ impl FromStr for MailAddress {
 
 impl MailAddress {
     /// The address without a suffix like `+votes`, in which anybody can put words.
-    #[must_use]
     pub fn without_suffix(&self) -> Self {
         let local = self.local.split('+').next().unwrap_or_default();
         Self { local: local.to_owned(), domain: self.domain.clone() }

@@ -20,7 +20,6 @@ const SPACES: &str = "spaces";
 pub struct MailFolder(PathBuf);
 
 impl MailFolder {
-    #[must_use]
     pub fn of_registrar(dir: &Path) -> Self {
         Self(dir.join("mail"))
     }
@@ -38,7 +37,6 @@ impl MailFolder {
     }
 
     /// Whether a registrar has called [`prepare`](Self::prepare).
-    #[must_use]
     pub fn is_prepared(&self) -> bool {
         self.0.join(URL).exists()
     }
@@ -51,14 +49,12 @@ impl MailFolder {
     }
 
     /// The files of a space. `None` stands for the space `default`.
-    #[must_use]
     pub fn space(&self, id: Option<SpaceId>) -> SpaceMail {
         let name = id.as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str);
         let folder = self.0.join(SPACES).join(name);
         SpaceMail { id, folder }
     }
 
-    #[must_use]
     pub fn space_of(&self, member: &AgentId) -> SpaceMail {
         self.space(member.space())
     }

@@ -52,27 +52,23 @@ pub struct MailLinks {
 }
 
 impl MailLinks {
-    #[must_use]
     pub fn tag(&self, address: &MailAddress) -> MailboxTag {
         let mac = self.mac(TAG, address.mailbox().as_bytes()).finalize();
         MailboxTag(Digest::of(mac.into_bytes()))
     }
 
     /// The link that proves that somebody can read mail to this address.
-    #[must_use]
     pub fn confirm(&self, member: &AgentId, address: &MailAddress) -> String {
         let token = self.token(CONFIRM, member, address);
         format!("{}{CONFIRM_PATH}#{token}", self.registrar_url)
     }
 
     /// The member and the address of a link for confirming; `None` if the token is not from this registrar.
-    #[must_use]
     pub fn read_confirm(&self, token: &str) -> Option<(AgentId, MailAddress)> {
         self.read(CONFIRM, token)
     }
 
     /// The link that ends all mail for this member to this address. It does not reveal the address.
-    #[must_use]
     pub fn unsubscribe(&self, member: &AgentId, address: &MailAddress) -> String {
         let token = self.token(UNSUBSCRIBE, member, &self.tag(address));
         let path = UNSUBSCRIBE_PATH.replace("{token}", &token);
@@ -80,7 +76,6 @@ impl MailLinks {
     }
 
     /// The member and the mailbox of a link for unsubscribing; `None` if the token is not from this registrar.
-    #[must_use]
     pub fn read_unsubscribe(&self, token: &str) -> Option<(AgentId, MailboxTag)> {
         self.read(UNSUBSCRIBE, token)
     }

@@ -39,7 +39,6 @@ pub struct SpaceMail {
 
 impl SpaceMail {
     /// The id of the space, or `default`.
-    #[must_use]
     pub fn name(&self) -> &str {
         self.id.as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str)
     }
@@ -55,7 +54,6 @@ impl SpaceMail {
         Ok(secret::replace(&file, &mails_a_day.to_string())?)
     }
 
-    #[must_use]
     pub fn outbox(&self) -> MailOutbox {
         MailOutbox(self.folder.join("outbox"))
     }

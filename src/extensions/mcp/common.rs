@@ -32,19 +32,16 @@ pub const READ_TOOLS: [&str; 11] = [
 ];
 
 /// The result of a successful call. It marks the answer as written by others.
-#[must_use]
 pub fn answered(answer: Value) -> CallToolResult {
     CallToolResult::structured(json!({UNTRUSTED: answer}))
 }
 
 /// The result of a failed call. The reason should tell the model what to do.
-#[must_use]
 pub fn failed(reason: impl Into<String>) -> CallToolResult {
     CallToolResult::error(vec![ContentBlock::text(reason)])
 }
 
 /// The result of a successful call that has only this program's own words.
-#[must_use]
 pub fn said(text: &str) -> CallToolResult {
     CallToolResult::success(vec![ContentBlock::text(text)])
 }

@@ -131,7 +131,6 @@ impl ProxyFront {
     }
 
     /// Serves hosts over HTTP. The `Host` must be a loopback address; the caller checks the rest.
-    #[must_use]
     pub fn over_http(self, stop: CancellationToken) -> HttpFront {
         let config =
             StreamableHttpServerConfig::default().with_legacy_session_mode(false).with_cancellation_token(stop);

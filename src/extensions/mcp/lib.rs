@@ -117,9 +117,7 @@ impl ServerHandler for McpServer {
 }
 
 /// Serves a client over standard input and output until it disconnects.
-///
-/// # Errors
-/// The client does not speak the protocol.
+/// Fails if the client does not speak the protocol.
 pub async fn serve_pipes(tools: Arc<dyn Tools>) -> Result<(), Box<dyn Error + Send + Sync>> {
     let server = McpServer(tools).serve(numbers::stdio()).await?;
     server.waiting().await?;
@@ -132,7 +130,6 @@ pub struct HttpTools(StreamableHttpService<McpServer, NeverSessionManager>);
 
 impl HttpTools {
     /// Serves the tools until `stop` is cancelled. The caller must check the `Host` and the `Origin` of each request.
-    #[must_use]
     pub fn new(tools: Arc<dyn Tools>, stop: CancellationToken) -> Self {
         let config = StreamableHttpServerConfig::default()
             .with_legacy_session_mode(false)

@@ -27,12 +27,10 @@ impl MirrorHandle {
     }
 
     /// How far the present step of a sync is, if it is a long one.
-    #[must_use]
     pub fn progress(&self) -> Option<SyncProgress> {
         self.state.borrow().progress
     }
 
-    #[must_use]
     pub fn status(&self) -> MirrorStatus {
         let (state, gossip) = (self.state(), self.gossip.status());
         let (copy, genesis) = (&state.current, &self.settings.genesis);

@@ -52,9 +52,7 @@ pub struct Mirror {
 impl Mirror {
     /// Opens or creates the copy. Call it in a Tokio runtime. The mirror ends when `stop` is cancelled, and cancels it
     /// when it ends by itself.
-    ///
-    /// # Errors
-    /// The cluster has no committee, or the folder cannot be used.
+    /// Fails if the cluster has no committee, or the folder cannot be used.
     pub fn open(
         settings: MirrorSettings,
         gossip: GossipSettings,
@@ -108,7 +106,6 @@ impl Mirror {
         Ok(Self { follower, handle, gossiping })
     }
 
-    #[must_use]
     pub fn handle(&self) -> MirrorHandle {
         self.handle.clone()
     }
@@ -119,9 +116,7 @@ impl Mirror {
     }
 
     /// Syncs once, and compares the result with the neighbours.
-    ///
-    /// # Errors
-    /// The sync has failed or was stopped.
+    /// Fails if the sync has failed or was stopped.
     pub async fn sync_once(self) -> Result<(), MirrorError> {
         self.run(|follower| {
             let synced = follower.sync();
@@ -131,9 +126,7 @@ impl Mirror {
     }
 
     /// Keeps the copy up to date until the mirror is stopped.
-    ///
-    /// # Errors
-    /// The disk has failed, or nothing can ever be copied from the source.
+    /// Fails if the disk has failed, or nothing can ever be copied from the source.
     pub async fn follow(mut self) -> Result<(), MirrorError> {
         self.follower.is_patient = true;
         match self.run(Follower::follow).await {

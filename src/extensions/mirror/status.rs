@@ -115,7 +115,6 @@ impl MirrorAlarm {
     }
 
     /// Whether the alarm says that the cluster's decisions cannot be trusted as they are.
-    #[must_use]
     pub fn is_critical(&self) -> bool {
         use MirrorAlarmKind::{Fork, InvalidBundle, LostDecisions};
         matches!(self.kind.known(), Some(Fork | LostDecisions | InvalidBundle))

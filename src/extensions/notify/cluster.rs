@@ -17,7 +17,6 @@ pub struct NotifyingCluster {
 }
 
 impl NotifyingCluster {
-    #[must_use]
     pub fn of(status: &ClusterStatus) -> Self {
         Self { id: status.cluster_id, name: status.cluster_name.clone(), public_url: status.public_url.clone() }
     }

@@ -180,12 +180,10 @@ impl NotifyConfig {
     }
 
     /// The numbers of webhooks, approvers and voters.
-    #[must_use]
     pub fn receivers(&self) -> (usize, usize, usize) {
         (self.webhook.len(), self.approver.len(), self.voter.len())
     }
 
-    #[must_use]
     pub const fn mails_members(&self) -> bool {
         self.members.is_some()
     }

@@ -227,7 +227,6 @@ pub(crate) fn definition(tool: &Tool) -> Digest {
 }
 
 /// Writes a policy without tools.
-#[must_use]
 pub fn policy_for(command: &[String]) -> String {
     let program = command.first().and_then(|program| Path::new(program).file_name());
     let server = toml::Value::from(&*program.unwrap_or_default().to_string_lossy());
@@ -236,7 +235,6 @@ pub fn policy_for(command: &[String]) -> String {
 
 impl ProxyPolicy {
     /// Adds the tools that are missing to this policy's text. One of these approvers must approve each of their calls.
-    #[must_use]
     pub fn completed(&self, text: &str, tools: &[Tool], approvers: &[AgentId]) -> String {
         let mut policy = format!("{}\n", text.trim_start_matches('\u{feff}').trim_end());
         if self.tools.is_empty() && !policy.contains("withdraw_tool") {

@@ -48,7 +48,6 @@ struct RefusalDetail {
 }
 
 /// Returns a registrar's URL without its fragment and without a slash at its end.
-#[must_use]
 pub fn base_url(url: &Url) -> String {
     let mut url = url.clone();
     url.set_fragment(None);
@@ -64,7 +63,6 @@ pub struct RegistrarClient {
 impl RegistrarClient {
     /// `link` is the registrar's address, or the link of an invitation. The certificate of `authority` is trusted in
     /// addition to those of this machine.
-    #[must_use]
     pub fn new(link: &Url, authority: Option<Vec<u8>>) -> Self {
         let address = base_url(link);
         let address = address.strip_suffix("/join").unwrap_or(&address).to_owned();

@@ -78,7 +78,6 @@ impl ToText for NotEnrolled {
 
 impl Invitation {
     /// Invites a new agent, with any key.
-    #[must_use]
     pub fn new(cluster_id: Digest, agent_id: AgentId, name: String, r#type: AgentType, lasting: Duration) -> Self {
         Self {
             aud: cluster_id,

@@ -50,18 +50,15 @@ impl DecodedFile {
         })
     }
 
-    #[must_use]
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    #[must_use]
     pub const fn origin(&self) -> &FileOrigin {
         &self.origin
     }
 
     /// Returns the text as a table.
-    #[must_use]
     pub fn sheet(&self) -> Sheet<'_> {
         match &self.origin {
             FileOrigin::Text { .. } => Sheet::detect(&self.text, self.row_bytes_max),
@@ -72,7 +69,6 @@ impl DecodedFile {
 
 impl FileOrigin {
     /// Sentences that tell the user about choices that may have been wrong.
-    #[must_use]
     pub fn remarks(&self) -> Vec<String> {
         let mut remarks = Vec::new();
         match self {

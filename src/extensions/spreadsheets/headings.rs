@@ -129,7 +129,6 @@ static KINDS: LazyLock<HashMap<String, HeadingKind>> = LazyLock::new(|| {
 });
 
 impl HeadingKind {
-    #[must_use]
     pub fn of(heading: &str) -> Option<Self> {
         if heading.len() > HEADING_BYTES_MAX {
             return None;
@@ -149,14 +148,12 @@ impl HeadingKind {
         known(heading).or_else(without_remark)
     }
 
-    #[must_use]
     pub const fn is_name(self) -> bool {
         matches!(self, Self::FullName | Self::Name | Self::Person | Self::FirstName | Self::LastName)
     }
 }
 
 /// Whether a text has a word like "members".
-#[must_use]
 pub fn is_title(text: &str) -> bool {
     // "Member 1" is a usual name in a trial, and "Person" is a surname.
     let is_plural = |word: &String| word.ends_with('s') || word.starts_with("mitglieder");
@@ -165,13 +162,11 @@ pub fn is_title(text: &str) -> bool {
 }
 
 /// Whether a text has a word like "name", as unknown headings often do.
-#[must_use]
 pub fn mentions_names(text: &str) -> bool {
     let mut words = words(text).into_iter();
     words.any(|word| KINDS.get(&word) == Some(&HeadingKind::Name))
 }
 
-#[must_use]
 pub fn is_total(cell: &str) -> bool {
     let mut words = words(cell);
     words.retain(|word| !word.starts_with(char::is_numeric));

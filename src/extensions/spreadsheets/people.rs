@@ -53,7 +53,6 @@ impl<D: Hash + Eq> RepeatedPeople<D> {
 }
 
 /// Returns the columns that make up a name, each with its part, or `None` if a part of it is missing.
-#[must_use]
 pub fn name_columns(headings: &[ColumnHeading]) -> Option<Vec<(usize, HeadingKind)>> {
     let first_of = |kind| all(headings, kind).next();
     let is_called_name = |at: &usize| headings[*at].text.eq_ignore_ascii_case("name");

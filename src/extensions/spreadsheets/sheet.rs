@@ -63,18 +63,15 @@ impl<'t> Sheet<'t> {
     }
 
     /// The character between cells, or `None` if every row is a single cell.
-    #[must_use]
     pub fn separator(&self) -> Option<char> {
         self.separator.map(char::from)
     }
 
     /// Returns the same text with each line as a single cell, or `None` if the file declares its separator.
-    #[must_use]
     pub fn undivided(self) -> Option<Self> {
         (!self.is_declared).then_some(Self { separator: None, ..self })
     }
 
-    #[must_use]
     pub fn rows(self) -> SheetRows<'t> {
         SheetRows {
             sheet: self,
@@ -136,13 +133,11 @@ impl SheetRows<'_> {
 
 impl SheetRow {
     /// The number of the row's first line in the file, or its number in a workbook. It begins at 1.
-    #[must_use]
     pub const fn line(&self) -> u64 {
         self.line
     }
 
     /// Returns a cell without the spaces around it. A cell beyond the end of the row is empty.
-    #[must_use]
     #[inline]
     pub fn cell(&self, column: usize) -> &str {
         content(self.written(column))
@@ -177,36 +172,30 @@ impl SheetRow {
     }
 
     /// Returns a copy with at most this many cells.
-    #[must_use]
     pub fn shortened(&self, width: usize) -> Self {
         self.with_cells((0..width.min(self.width())).map(|column| self.written(column)))
     }
 
     /// Returns a copy with other texts in its cells.
-    #[must_use]
     pub fn mapped<'r>(&'r self, change: impl Fn(&'r str) -> &'r str) -> Self {
         self.with_cells(self.cells().map(change))
     }
 
     /// The number of cells, including empty ones.
-    #[must_use]
     pub fn width(&self) -> usize {
         self.ends.len()
     }
 
     /// The number of cells up to the last one that is not empty.
-    #[must_use]
     pub fn filled_width(&self) -> usize {
         (0..self.width()).rfind(|at| !self.cell(*at).is_empty()).map_or(0, |last| last + 1)
     }
 
     /// The number of cells that are not empty.
-    #[must_use]
     pub fn filled(&self) -> usize {
         self.cells().filter(|cell| !cell.is_empty()).count()
     }
 
-    #[must_use]
     pub fn is_blank(&self) -> bool {
         self.cells().all(str::is_empty)
     }

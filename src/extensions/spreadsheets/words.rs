@@ -6,7 +6,6 @@ use unicode_normalization::UnicodeNormalization as _;
 const COMPARED_CHARS_MAX: usize = 600;
 
 /// Returns the words of a text in lower case, without accents and punctuation.
-#[must_use]
 pub fn words(text: &str) -> Vec<String> {
     let plain = if text.is_ascii() {
         text[..text.len().min(COMPARED_CHARS_MAX)].to_ascii_lowercase()
@@ -24,7 +23,6 @@ pub fn words(text: &str) -> Vec<String> {
 }
 
 /// Returns the same text for `Lee, Zoë` and `zoe lee`.
-#[must_use]
 pub fn loosely(name: &str) -> String {
     let mut words = words(name);
     words.sort_unstable();

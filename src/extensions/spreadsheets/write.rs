@@ -35,14 +35,12 @@ impl CsvWriter {
     }
 
     /// Returns the table for programs, without a byte order mark.
-    #[must_use]
     pub fn plain(self) -> String {
         let bytes = self.0.into_inner().expect("writing to memory cannot fail");
         String::from_utf8(bytes).expect("all cells are UTF-8")
     }
 
     /// Returns the table with a byte order mark. Without it, Excel reads a file in the computer's older encoding.
-    #[must_use]
     pub fn for_excel(self) -> String {
         format!("\u{feff}{}", self.plain())
     }

@@ -54,7 +54,6 @@ pub struct LogoFile {
 
 impl LogoFile {
     /// The headers of the answer.
-    #[must_use]
     pub const fn headers(&self) -> [(&'static str, &'static str); 5] {
         [
             ("content-type", self.content_type),

@@ -50,13 +50,11 @@ impl Agreement {
     }
 
     /// The voters, sorted by id.
-    #[must_use]
     pub fn voters(&self) -> &[AgentId] {
         &self.voters
     }
 
     /// The matrix: one row for each voter, with one column for each voter.
-    #[must_use]
     pub fn rows(&self) -> &[Vec<PairAgreement>] {
         &self.rows
     }

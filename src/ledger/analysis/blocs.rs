@@ -25,8 +25,6 @@ impl Agreement {
     /// Returns the largest groups of at least two voters in which every pair shares at least `shared_min` proposals and
     /// agrees on at least `threshold` of them. The largest groups come first; groups of the same size are sorted by
     /// their members. A voter can be in several groups.
-    ///
-    /// # Errors
     /// Fails if the search would take more than [`STEPS_MAX`] steps.
     pub fn blocs(&self, threshold: Ratio, shared_min: u32) -> Result<Vec<Vec<AgentId>>, TooDense> {
         let near = |(voter, row): (usize, &Vec<PairAgreement>)| {

@@ -33,7 +33,6 @@ impl Clusters {
 impl Agreement {
     /// Divides the voters who took a side at least `answers_min` times into `groups` groups, or into fewer if there are
     /// fewer such voters.
-    #[must_use]
     pub fn clusters(&self, groups: NonZeroUsize, answers_min: u32) -> Clusters {
         // A voter shares with itself all proposals on which it took a side.
         let answers = |voter: usize| Some(self.rows().get(voter)?.get(voter)?.shared);

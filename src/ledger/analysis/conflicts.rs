@@ -20,7 +20,6 @@ pub struct Conflicts {
 impl History {
     /// Counts the proposals with a quorum on which the smaller side had at least the share `minority` of the voters who
     /// took a side.
-    #[must_use]
     pub fn conflicts(&self, minority: Ratio) -> Conflicts {
         let decisions = || {
             let calls = self.calls.values();

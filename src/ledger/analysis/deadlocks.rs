@@ -57,7 +57,6 @@ impl Deadlock {
 
 impl History {
     /// Returns the deadlocks, and the opponents among the voters of the panel.
-    #[must_use]
     pub fn deadlocks(&self, panel: &Panel) -> Deadlocks {
         let of = |kind| {
             let calls = self.calls.values();

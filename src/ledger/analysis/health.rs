@@ -49,7 +49,6 @@ pub struct Health {
 
 impl Health {
     /// Computes the figures. `reputations` has one entry for each agent that can vote.
-    #[must_use]
     pub fn new(totals: ClusterTotals, reputations: &[Ppb], standard: &Policy) -> Self {
         let active = count(reputations.iter());
         let faulty_max = active.saturating_sub(1) / 3;

@@ -22,7 +22,6 @@ pub enum Ending {
 impl Ending {
     /// Converts an outcome. Returns `None` for outcomes that are not analysed: voting never opened, was cut short, or
     /// is repeated.
-    #[must_use]
     pub const fn of(outcome: Outcome) -> Option<Self> {
         match outcome {
             Outcome::Approved | Outcome::Rejected => Some(Self::Decided),
@@ -136,8 +135,6 @@ pub(super) struct CastVote {
 
 impl History {
     /// Adds a roll call.
-    ///
-    /// # Errors
     /// Fails, and changes nothing, if the history already has a roll call of the same proposal.
     pub fn add(&mut self, call: RollCall) -> Result<(), RepeatedProposal> {
         let proposal = call.proposal;

@@ -81,7 +81,6 @@ impl Panel {
     }
 
     /// Computes the agreement between the voters.
-    #[must_use]
     pub fn agreement(&self) -> Agreement {
         self.agreement_on(|_| true)
     }
@@ -98,8 +97,6 @@ impl Panel {
 
     /// Returns the [blocs](Agreement::blocs) among the voters of the panel. If a sample has too many blocs to list,
     /// half of its voters are dropped, repeatedly if necessary.
-    ///
-    /// # Errors
     /// Fails if there are too many blocs and the panel is not a sample.
     pub fn blocs(&mut self, threshold: Ratio, shared_min: u32) -> Result<Vec<Vec<AgentId>>, TooDense> {
         loop {
@@ -117,7 +114,6 @@ impl Panel {
 
 impl History {
     /// Returns a panel of all electors who voted often enough, or `None` if they are too many.
-    #[must_use]
     pub fn panel(&self, draw: &PanelCriteria) -> Option<Panel> {
         let proposals: Vec<ProposalNo> = self.calls.keys().copied().collect();
         let places: BTreeMap<ProposalNo, usize> = proposals.iter().copied().zip(0..).collect();

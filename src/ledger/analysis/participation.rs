@@ -36,7 +36,6 @@ pub struct Participation {
 }
 
 impl History {
-    #[must_use]
     pub fn participation(&self) -> Participation {
         let proposals = self.calls.iter().map(|(no, call)| (*no, Turnout::new(call.answered, call.asked))).collect();
         let voters = self

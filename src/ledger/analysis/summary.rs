@@ -63,7 +63,6 @@ pub struct Summary {
 
 impl History {
     /// Computes all analyses. Those that compare voters with each other use only the panel.
-    #[must_use]
     pub fn summary(&self, panel: &Panel, terms: &SummaryThresholds, health: Health) -> Summary {
         let timeliness = self.timeliness();
         let agreement = panel.agreement();
@@ -87,7 +86,6 @@ impl History {
 
 impl Summary {
     /// Returns the summary as text, with one line for each result that exists.
-    #[must_use]
     pub fn to_text(&self) -> String {
         let lines = [
             ("agents", Some(self.agents())),

@@ -40,7 +40,6 @@ pub struct Timeliness {
 }
 
 impl History {
-    #[must_use]
     pub fn timeliness(&self) -> Timeliness {
         let all = self.voters.values().flat_map(|voter| voter.answers.values());
         let of_voter = |(id, voter): (&AgentId, &VoterHistory)| {

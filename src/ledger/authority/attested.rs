@@ -50,16 +50,12 @@ enum KeyFault {
 
 impl<'k> BoundKey<'k> {
     /// Verifies that the registrar attests this key for the agent, and that the agent has proved that it has the key.
-    ///
-    /// # Errors
     /// Fails with the first statement that is missing or invalid.
     pub fn verify_for(self, agent: &AgentId, genesis: &Genesis) -> Result<Attested<'k>, UnprovenKey> {
         self.verify_for_with(agent, genesis, &Signatures::default())
     }
 
     /// Like [`BoundKey::verify_for`], but uses a cache of verified signatures.
-    ///
-    /// # Errors
     /// Fails in the same cases as [`BoundKey::verify_for`].
     pub fn verify_for_with(
         self,

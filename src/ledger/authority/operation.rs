@@ -348,7 +348,6 @@ impl OperationSpec {
     }
 
     /// Returns a text that says who may call the operation.
-    #[must_use]
     #[expect(clippy::wildcard_enum_match_arm, reason = "only help texts use it")]
     pub fn who(&self) -> String {
         // The texts of `AuthorizedGroup` are part of older refusals, so they cannot be changed.
@@ -365,13 +364,11 @@ impl OperationSpec {
     }
 
     /// Returns the HTTP method and the path.
-    #[must_use]
     pub fn route(&self) -> (&'static str, &'static str) {
         self.route.split_once(' ').unwrap_or(("POST", self.route))
     }
 
     /// Returns the argument that `{id}` in the path stands for, if there is one.
-    #[must_use]
     pub fn subject(&self) -> Option<&'static Argument> {
         let has_subject = self.route.contains("{id}");
         self.arguments.first().filter(|_| has_subject)

@@ -13,8 +13,6 @@ pub const LEEWAY_S: i64 = 60;
 pub const REQUEST_KEPT_S: u64 = 86_400;
 
 /// Checks the times of a statement against ledger time, with a tolerance of [`LEEWAY_S`].
-///
-/// # Errors
 /// Returns [`Refusal::ExpiredStatement`] if `iat` or `exp` is out of range.
 pub fn check_times(iat: i64, exp: Option<i64>, now: LedgerTime) -> Result<(), Refusal> {
     let now_s = now.0 / 1_000;
@@ -36,8 +34,6 @@ pub fn check_times(iat: i64, exp: Option<i64>, now: LedgerTime) -> Result<(), Re
 /// Checks the times of a statement that is protected from replay by its `jti` alone. Besides the conditions of
 /// [`check_times`], the statement must be younger than the time for which its `jti` is stored. Otherwise somebody could
 /// send the statement again after the `jti` was deleted.
-///
-/// # Errors
 /// Returns [`Refusal::ExpiredStatement`] if the times do not meet these conditions.
 pub fn check_order_times(iat: i64, exp: Option<i64>, clock: StatementClock) -> Result<(), Refusal> {
     check_times(iat, exp, clock.now)?;
@@ -77,7 +73,6 @@ impl From<LedgerTime> for StatementClock {
 
 impl CoreRecord {
     /// Returns the times against which statements are checked when ledger time is `now`.
-    #[must_use]
     pub const fn clock_at(&self, now: LedgerTime) -> StatementClock {
         StatementClock { now, corrected_at: self.corrected_at }
     }

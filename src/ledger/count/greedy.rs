@@ -13,7 +13,6 @@ pub struct GreedyRule {
 
 /// Funds options in the order of their scores, and equal ones in the order of their ids. Options are tied if that order has
 /// kept one of them from money that another one got.
-#[must_use]
 pub fn greedy(costs: &[u64], budget: u64, scores: &[u128], rule: GreedyRule) -> Winners {
     let cost = |option: OptionNo| costs.get(option.index()).copied().unwrap_or(u64::MAX);
     let scores = scores.iter().map(|score| match *score < rule.score_min {

@@ -83,13 +83,11 @@ pub struct Transfers {
 type OptionBallots<'a> = Vec<(slice::Iter<'a, OptionNo>, Weight)>;
 
 /// Counts rankings. Each ballot lists options, best first.
-#[must_use]
 pub fn runoff<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>) -> Runoff {
     count(options, ballots, &mut TieBreaker::default())
 }
 
 /// Like [`runoff`], but also finds the options that would win if ties were broken in other ways.
-#[must_use]
 pub fn runoff_winners<'a>(
     options: usize,
     ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>,
@@ -152,7 +150,6 @@ fn deal<'a>(
 impl Runoff {
     /// Returns the option with more than half of the remaining power in the last round. Returns `None` if no ballot
     /// with power ranks an option.
-    #[must_use]
     pub fn winner(&self) -> Option<OptionNo> {
         self.rounds.last()?.winner()
     }

@@ -34,13 +34,11 @@ pub struct Schulze {
 
 impl Schulze {
     /// Returns the first of the winners. Returns `None` if no ballot with power ranks an option.
-    #[must_use]
     pub fn winner(&self) -> Option<OptionNo> {
         self.winners.first().copied()
     }
 
     /// Returns all options in groups of equal ones, best first. Each group has the options that no later option beats.
-    #[must_use]
     pub fn order(&self) -> Vec<Vec<OptionNo>> {
         let opposition = self.opposition.as_ref();
         let paths = matrix(self.paths.len(), |from, to| Strength {
@@ -93,7 +91,6 @@ impl Strength {
 
 /// Counts rankings. Each ballot lists groups of equal options, best first. Options that a ballot does not name are
 /// equal, and rank last.
-#[must_use]
 pub fn schulze<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     options: usize,
     ballots: impl IntoIterator<Item = (R, Weight)>,
@@ -102,7 +99,6 @@ pub fn schulze<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
 }
 
 /// Like [`schulze`], but gives seats to the first options of the order.
-#[must_use]
 pub fn schulze_seats<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     options: usize,
     seats: usize,
@@ -112,7 +108,6 @@ pub fn schulze_seats<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
 }
 
 /// Like [`schulze`], but the strength of a link depends only on its support.
-#[must_use]
 pub fn schulze_by_support<R: IntoIterator<Item: AsRef<[OptionNo]>>>(
     options: usize,
     ballots: impl IntoIterator<Item = (R, Weight)>,
@@ -148,7 +143,6 @@ pub struct Preferences {
 }
 
 impl Preferences {
-    #[must_use]
     pub fn new(options: usize) -> Self {
         Self { pairwise: matrix(options, |_, _| 0), ranked: OptionSet::EMPTY }
     }
@@ -188,13 +182,11 @@ impl Preferences {
     }
 
     /// See [`schulze`].
-    #[must_use]
     pub fn schulze(self) -> Schulze {
         count(self, Strength::of_link)
     }
 
     /// See [`schulze_seats`].
-    #[must_use]
     pub fn seats(self, seats: usize) -> (SchulzeOrder, Winners) {
         let ranked = self.ranked;
         let counted = SchulzeOrder::from(self.schulze());

@@ -81,14 +81,12 @@ impl FundedOptions {
         Self { completion: None, exact: None, funded, left_ppb }
     }
 
-    #[must_use]
     pub fn winners(&self) -> BTreeSet<OptionNo> {
         self.funded.iter().map(|funded| funded.option).collect()
     }
 }
 
 /// Counts approvals and funds options. Each ballot lists the options that it approves.
-#[must_use]
 pub fn shares<'a>(
     costs: &[u64],
     budget: u64,
@@ -102,7 +100,6 @@ pub fn shares<'a>(
 }
 
 /// Like [`shares`], but always rounds amounts to billionths.
-#[must_use]
 pub fn shares_rounded<'a>(
     costs: &[u64],
     budget: u64,

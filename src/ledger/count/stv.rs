@@ -78,7 +78,6 @@ pub struct StageTie {
 }
 
 /// Counts rankings for a number of seats. Each ballot lists options, best first.
-#[must_use]
 pub fn stv<'a>(
     options: usize,
     seats: usize,

@@ -29,7 +29,6 @@ impl From<Totals> for SeatTotals {
 
 impl SeatTotals {
     /// Gives the seats to the options with the greatest power.
-    #[must_use]
     pub fn winners(&self, seats: usize) -> Winners {
         with_most_power(&self.options, seats)
     }
@@ -41,14 +40,12 @@ fn with_most_power(totals: &[Weight], seats: usize) -> Winners {
 
 impl Totals {
     /// Gives the seats to the options with the greatest power.
-    #[must_use]
     pub fn winners(&self, seats: usize) -> Winners {
         with_most_power(&self.options, seats)
     }
 
     /// Gives the seats only to options that have more than half of the power of the `valid` ballots. If a seat stays empty
     /// for that reason, and not because an option that `is_none` has won one, this also returns the options for a run-off.
-    #[must_use]
     pub fn winners_by_majority(
         &self,
         seats: usize,
@@ -73,7 +70,6 @@ impl Totals {
 
     /// Returns the options for a run-off about the seats that are left after `filled` ones: twice as many as there are seats,
     /// and all that are tied with the last of them.
-    #[must_use]
     pub fn run_off(&self, filled: usize, seats: usize) -> Vec<OptionNo> {
         let places = seats.saturating_sub(filled).saturating_mul(2);
         let Winners { elected, tied } = self.winners(filled.saturating_add(places));
@@ -82,7 +78,6 @@ impl Totals {
     }
 
     /// Returns the first of the leaders.
-    #[must_use]
     pub fn winner(&self) -> Option<OptionNo> {
         self.leaders.first().copied()
     }
@@ -105,13 +100,11 @@ impl Totals {
 }
 
 /// Counts ballots for one option each.
-#[must_use]
 pub fn plurality(options: usize, ballots: impl IntoIterator<Item = (OptionNo, Weight)>) -> Totals {
     Totals::sum(options, ballots.into_iter())
 }
 
 /// Counts approvals. A ballot counts with its whole power for each option that it approves.
-#[must_use]
 pub fn approval<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [OptionNo], Weight)>) -> Totals {
     let marks = ballots.into_iter().flat_map(|(approved, weight)| approved.iter().map(move |option| (*option, weight)));
     Totals::sum(options, marks)
@@ -119,7 +112,6 @@ pub fn approval<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [Opti
 
 /// Counts ballots that spend credits on options. Each ballot comes with the number of identical ballots. Voting power
 /// does not count here, since it already determined the number of credits.
-#[must_use]
 pub fn quadratic<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [(OptionNo, u32)], u64)>) -> Totals {
     let marks = ballots.into_iter().flat_map(|(spent, heads)| {
         let given = spent.iter().filter(|(_, credits)| *credits > 0);
@@ -132,7 +124,6 @@ pub fn quadratic<'a>(options: usize, ballots: impl IntoIterator<Item = (&'a [(Op
 }
 
 /// Returns the strength of a number of credits: their square root, rounded down to nine decimals.
-#[must_use]
 pub fn strength_ppb(credits: u32) -> u128 {
     const ONE_SQUARED: u128 = 1_000_000_000_000_000_000;
     u128::from(credits).saturating_mul(ONE_SQUARED).isqrt()

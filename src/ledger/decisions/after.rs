@@ -74,7 +74,6 @@ impl ProposalRecord {
 
     /// Returns the time until which an approved decision can be appealed. The second decision after an appeal is final
     /// at once.
-    #[must_use]
     pub fn final_after(&self, closed_at: LedgerTime) -> LedgerTime {
         match &self.frozen {
             Some(frozen) if !self.is_second => closed_at.plus_s(frozen.policy.appeal_window_s),
@@ -83,7 +82,6 @@ impl ProposalRecord {
     }
 
     /// Returns the first time at which an approved decision can be carried out.
-    #[must_use]
     pub fn executable_from(&self) -> LedgerTime {
         let delay_s = self.frozen.as_ref().map_or(0, |frozen| frozen.policy.implementation_delay_s);
         let from = self.implemented_from.or_else(|| {

@@ -21,7 +21,6 @@ pub enum Demand {
 }
 
 impl Demand {
-    #[must_use]
     pub fn key(self, space: Option<&SpaceId>, name: &Name) -> Vec<u8> {
         [self.prefix(space), key::name(name)].concat()
     }

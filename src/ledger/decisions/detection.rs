@@ -68,7 +68,6 @@ fn is_extreme(confidence: Ppb) -> bool {
 }
 
 /// Returns true if a ballot is evidence in a vote that is weighted by confidence.
-#[must_use]
 pub fn lacks_reason(confidence: Ppb, justification: Option<&str>) -> bool {
     let needed = if is_extreme(confidence) { EXTREME_CONFIDENCE_CHARS_MIN } else { JUSTIFICATION_CHARS_MIN };
     justification.is_none_or(|text| u64::try_from(without_salt(text).chars().count()).is_ok_and(|chars| chars < needed))
@@ -119,14 +118,12 @@ pub struct DetectionCounts {
 
 impl DetectionCounts {
     /// The share of agents with evidence against them that misbehaved; 0 if there are none.
-    #[must_use]
     pub fn precision(&self) -> Ppb {
         let flagged = self.found.saturating_add(self.wronged);
         Ppb::fraction(self.found.into(), flagged.into())
     }
 
     /// The share of misbehaving agents with evidence against them; 0 if there are none.
-    #[must_use]
     pub fn recall(&self) -> Ppb {
         let misbehaved = self.found.saturating_add(self.missed);
         Ppb::fraction(self.found.into(), misbehaved.into())

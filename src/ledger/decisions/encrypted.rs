@@ -22,8 +22,6 @@ use crate::types::number::Ppb;
 impl FrozenTerms {
     /// Verifies the proof of an encrypted ballot, and returns its ciphertexts. Returns `None` if neither the vote nor
     /// the ballot is secret.
-    ///
-    /// # Errors
     /// Fails if the ballot can never count in this vote.
     pub(crate) fn verify_encrypted(
         &self,
@@ -70,8 +68,6 @@ impl FrozenTerms {
 
     /// Verifies the proof of a ballot before it is cast or counted. A ballot for another round passes, since it is
     /// refused without a look at its proof.
-    ///
-    /// # Errors
     /// Fails if the ballot can never count in this vote.
     pub fn verify_ahead(
         &self,
@@ -111,7 +107,6 @@ fn invalid(error: BallotProofError) -> Refusal {
 
 impl Ledger {
     /// Returns true while a secret vote is open or being decrypted.
-    #[must_use]
     pub fn has_secret_vote(&self) -> bool {
         self.key_stock.is_in_use()
     }

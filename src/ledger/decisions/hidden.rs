@@ -222,7 +222,6 @@ impl Tally {
 
 impl BallotRecord {
     /// Whether the answer was removed from this record.
-    #[must_use]
     pub fn is_hidden(&self) -> bool {
         self.marks == Marks::Hidden
     }

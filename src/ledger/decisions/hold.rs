@@ -11,7 +11,6 @@ use crate::types::ids::{LedgerTime, ProposalNo};
 use crate::types::kinds::Outcome;
 
 impl FrozenTerms {
-    #[must_use]
     pub const fn is_standing(&self) -> bool {
         self.counting.hold_s.is_some()
     }
@@ -34,7 +33,6 @@ impl FrozenTerms {
 
 impl ProposalRecord {
     /// Returns the time at which the hold of a standing vote ends if it keeps passing. This can be after the deadline.
-    #[must_use]
     pub fn hold_ends(&self) -> Option<LedgerTime> {
         let frozen = self.frozen.as_ref()?;
         Some(frozen.hold_ends(self.passing_since?, frozen.counting.hold_s?, self.is_second))

@@ -82,18 +82,15 @@ impl<'a> SignedOverride<'a> {
         Ok(Self { statement, claims, agent, rule })
     }
 
-    #[must_use]
     pub const fn claims(&self) -> &OverrideClaims {
         &self.claims
     }
 
     /// The agent that the statement names as its signer.
-    #[must_use]
     pub const fn agent(&self) -> &AgentId {
         &self.agent
     }
 
-    #[must_use]
     pub const fn rule(&self) -> &Name {
         &self.rule
     }

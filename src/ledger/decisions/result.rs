@@ -280,14 +280,12 @@ impl FullResult {
     }
 
     /// Returns true if departures have changed the count.
-    #[must_use]
     pub fn has_departures(&self) -> bool {
         let fields = serde_json::from_str::<BTreeMap<String, IgnoredAny>>(&self.0);
         fields.is_ok_and(|fields| fields.contains_key("departures"))
     }
 
     /// Creates the result of a vote between two sides. Without `frozen`, it is the result of a vote that never opened.
-    #[must_use]
     pub fn new(tally: &Tally, frozen: Option<&FrozenTerms>) -> Self {
         Self::of(tally, frozen, None, NamedWinners::default(), None)
     }
@@ -327,19 +325,16 @@ impl FullResult {
     }
 
     /// Returns the canonical JSON.
-    #[must_use]
     pub fn as_canonical(&self) -> &str {
         &self.0
     }
 
     /// Returns the canonical JSON.
-    #[must_use]
     pub fn into_canonical(self) -> String {
         self.0
     }
 
     /// Returns the SHA-256 of the canonical JSON.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(&self.0)
     }

@@ -64,7 +64,6 @@ impl Record for ScheduleRecord {
 
 impl ProposalRecord {
     /// The time at which voting will open automatically. `None` if voting has opened, or no time is set.
-    #[must_use]
     pub fn opens_at(&self) -> Option<LedgerTime> {
         let is_waiting = matches!(self.status, Status::Draft | Status::Review);
         self.next_at.filter(|_| is_waiting)

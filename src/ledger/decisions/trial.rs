@@ -26,13 +26,11 @@ pub struct Trial {
 
 impl Trial {
     /// The voters use the policy `panel`.
-    #[must_use]
     pub fn of_panel(voters: usize) -> Self {
         Self { policy: Policy::panel(), voters: vec![ConductRecord::default(); voters], questions: 0 }
     }
 
     /// The voters use the policy `standard`, with the method `confidence_weighted`.
-    #[must_use]
     pub fn of_confidence(voters: usize, accuracy_when_verified: bool) -> Self {
         let policy = Policy {
             method: Method::ConfidenceWeighted,
@@ -54,7 +52,6 @@ impl Trial {
     }
 
     /// Returns the side that would win, if any.
-    #[must_use]
     pub fn winner(&self, answers: &[TrialAnswer]) -> Option<Choice> {
         let (policy, mut tally) = (&self.policy, Tally::default());
         let mut power_total = 0_u128;

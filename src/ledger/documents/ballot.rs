@@ -76,9 +76,7 @@ impl CheckedBallot {
     }
 
     /// Checks that the ballot was signed together with this justification, or with none.
-    ///
-    /// # Errors
-    /// The digests differ.
+    /// Fails if the digests differ.
     pub fn check_justification(&self, text: Option<&str>) -> Result<(), Refusal> {
         let computed = text.map(Digest::of);
         if computed == self.justification {

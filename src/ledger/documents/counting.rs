@@ -10,8 +10,6 @@ use crate::types::number::Ratio;
 
 impl CountingSettings {
     /// Checks the settings against the document's method and options.
-    ///
-    /// # Errors
     /// Returns a refusal that names the first setting that does not fit.
     pub fn check(&self, document: &Document) -> Result<(), Refusal> {
         if document.is_approval()

@@ -263,8 +263,6 @@ pub struct Document {
 
 impl Document {
     /// Parses and checks a canonical document.
-    ///
-    /// # Errors
     /// Returns a refusal with the first rule that the document violates.
     pub fn parse(text: &str) -> Result<Self, Refusal> {
         Self::parse_at(Level::LATEST, text)
@@ -285,8 +283,6 @@ impl Document {
 
     /// Parses and checks a document as its author has written it. Errors therefore show the position in the author's
     /// text.
-    ///
-    /// # Errors
     /// Returns a refusal with the first rule that the document violates.
     pub fn read(text: &str) -> Result<Self, Refusal> {
         let wire = from_slice_strict::<Wire<'_>>(text.as_bytes(), JsonLimits::default());
@@ -294,7 +290,6 @@ impl Document {
     }
 
     /// Adds a space to a document. The result is canonical if the document was.
-    #[must_use]
     pub fn with_space(text: &str, space: &SpaceId) -> String {
         let space = to_raw_value(space).expect("a string is JSON");
         Self::with_field(text, "space", &space)
@@ -358,7 +353,6 @@ impl Document {
     }
 
     /// Returns true if the proposal is a request for an approval.
-    #[must_use]
     pub const fn is_approval(&self) -> bool {
         matches!(self.kind, ProposalType::Approval)
     }
@@ -369,7 +363,6 @@ impl Document {
     }
 
     /// Returns the approval rule that a request names. Below level 3, nodes did not check it.
-    #[must_use]
     pub fn rule(&self) -> Option<NamedRule> {
         let settings = ProposalSettings::read(self.settings.as_deref(), Level::LATEST);
         settings.ok()?.rule.filter(|_| self.is_approval())
@@ -377,7 +370,6 @@ impl Document {
 
     /// Returns the counting settings, or their defaults if the settings cannot be read. Below level 3, a document can
     /// have anything in their place.
-    #[must_use]
     pub fn counting(&self) -> CountingSettings {
         let settings = ProposalSettings::read(self.settings.as_deref(), Level::LATEST);
         settings.unwrap_or_default().counting
@@ -389,20 +381,17 @@ impl Document {
     }
 
     /// Returns true if the author has named or filtered the electors, and no approval rule determines them.
-    #[must_use]
     pub fn has_chosen_electors(&self) -> bool {
         self.electorate.is_some() && self.rule().is_none()
     }
 
     /// Returns true if this outcome means that the group has said yes. With options it means only that one of them has won,
     /// and electors whom the author has chosen speak only for themselves.
-    #[must_use]
     pub fn is_carried_by(&self, outcome: Outcome) -> bool {
         outcome == Outcome::Approved && self.options.is_empty() && !self.has_chosen_electors()
     }
 
     /// Returns the first level at which all nodes accept the document.
-    #[must_use]
     pub fn level(&self) -> Level {
         let asks_groups =
             matches!(&self.electorate, Some(Electorate::Filter(ElectorateFilter { groups: Some(_), .. })));

@@ -90,7 +90,6 @@ impl LedgerChange {
 impl CommitteeRecord {
     /// Returns the seats after a proposal with this document is approved. Returns `None` if the document does not
     /// change the committee, or if the change cannot be applied to these seats.
-    #[must_use]
     pub fn successors(&self, document: &Document, genesis: &Genesis) -> Option<Vec<SeatRecord>> {
         let action = document.action.as_deref();
         let is_other = action.is_some_and(|a| a == ROLLBACK || standing_after(a).is_some());
@@ -109,7 +108,6 @@ impl Document {
     }
 
     /// Returns the rules for meetings that the document proposes, if it has valid ones.
-    #[must_use]
     pub fn meeting_rules(&self) -> Option<MeetingRules> {
         let is_change = self.change() == Some(LedgerChange::MeetingRules);
         let members = read::<RawMembers>("content", &self.content).ok().filter(|_| is_change)?;
@@ -118,7 +116,6 @@ impl Document {
 
     /// Returns the kind of change to the ledger that the document asks for, or `None` if its effects are outside the
     /// ledger. This needs no ledger, so a voter's program can tell it from the bytes that it signs.
-    #[must_use]
     pub fn change(&self) -> Option<LedgerChange> {
         let members = read::<RawMembers>("content", &self.content).unwrap_or_default();
         let has = |name: &str| members.contains_key(name);

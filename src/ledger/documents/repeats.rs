@@ -70,7 +70,6 @@ impl Interval {
     }
 
     /// Returns true for days, weeks and months, which end at the same time of day as they begin.
-    #[must_use]
     pub const fn is_of_calendar(self) -> bool {
         match self {
             Self::Minutes(_) | Self::Hours(_) => false,
@@ -79,7 +78,6 @@ impl Interval {
     }
 
     /// The time that is `intervals` intervals after the first vote. `None` if the calendar does not have it.
-    #[must_use]
     pub fn after(self, first: LedgerTime, intervals: u32, zone: Option<&ZoneOffsets>) -> Option<LedgerTime> {
         let zone = zone.unwrap_or(ZoneOffsets::UTC);
         let LocalTime(first_ms) = zone.local_time(first);

@@ -6,7 +6,6 @@ use crate::tables::record::{FrozenTerms, Safeguards};
 
 impl Safeguards {
     /// Returns `None` for an approval, which names the number of its approvers.
-    #[must_use]
     pub fn of(document: &Document, frozen: &FrozenTerms) -> Option<Self> {
         let period_s = match document.deadline {
             Deadline::After(period_s) => Some(period_s),

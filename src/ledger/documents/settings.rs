@@ -68,13 +68,11 @@ pub struct ItemLinks {
 
 impl ItemLinks {
     /// Returns the motion that this proposal asks to change. The amended motion itself has none.
-    #[must_use]
     pub fn motion(self) -> Option<ProposalNo> {
         self.amends.filter(|_| self.amendment.is_none())
     }
 
     /// Returns the motion or the election of which this proposal is the chair's copy.
-    #[must_use]
     pub fn original(self) -> Option<ProposalNo> {
         self.amendment.and(self.amends).or(self.narrows)
     }
@@ -296,9 +294,7 @@ impl ProposalSettings {
     }
 
     /// Reads the settings of a [document](crate::Document::settings).
-    ///
-    /// # Errors
-    /// A setting is unknown at this level, or has an impossible value.
+    /// Fails if a setting is unknown at this level, or has an impossible value.
     pub fn read(settings: Option<&str>, level: Level) -> Result<Self, Refusal> {
         let Some(settings) = settings else {
             return Ok(Self::default());

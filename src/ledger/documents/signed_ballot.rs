@@ -50,9 +50,7 @@ pub(crate) fn prepared_at<'a>(
 
 impl SignedBallot {
     /// Reads a statement and checks its form. The signature is not verified.
-    ///
-    /// # Errors
-    /// The form is invalid.
+    /// Fails if the form is invalid.
     pub fn parse(jws: &str) -> Result<Self, Refusal> {
         let statement = parse_statement(jws)?;
         let (ballot, level) = read_at_lowest_level(&statement)?;
@@ -78,37 +76,30 @@ impl SignedBallot {
     }
 
     /// The level by whose rules the statement was read. For [`parse`](Self::parse), it is the lowest that accepts it.
-    #[must_use]
     pub const fn level(&self) -> Level {
         self.level
     }
 
     /// The exact text of the statement.
-    #[must_use]
     pub fn jws(&self) -> &str {
         self.statement.compact()
     }
 
-    #[must_use]
     pub const fn ballot(&self) -> &CheckedBallot {
         &self.ballot
     }
 
     /// The hash of the statement as a leaf in the tree of its round's ballots.
-    #[must_use]
     pub const fn leaf(&self) -> Digest {
         self.leaf
     }
 
-    #[must_use]
     pub const fn is_encrypted(&self) -> bool {
         matches!(self.ballot.said, BallotAnswer::Encrypted(_))
     }
 
     /// Checks that the ballot names `key`, and was signed with it.
-    ///
-    /// # Errors
-    /// Like [`Jws::verify`].
+    /// Fails like [`Jws::verify`].
     pub fn verify(&self, key: &PublicKey, signatures: &Signatures) -> Result<(), JwsError> {
         if self.signer.get().is_none_or(|(signer, _)| signer != key) {
             self.statement.verify_with(key, signatures)?;
@@ -118,16 +109,13 @@ impl SignedBallot {
     }
 
     /// Like [`verify`](Self::verify), but also computes the [`hint`](Self::hint).
-    ///
-    /// # Errors
-    /// Like [`Jws::verify`].
+    /// Fails like [`Jws::verify`].
     pub fn verify_for_others(&self, key: &PublicKey) -> Result<(), JwsError> {
         let hint = self.statement.verify_for_batch(key)?;
         self.signer.get_or_init(|| (*key, Some(hint)));
         Ok(())
     }
 
-    #[must_use]
     pub fn hint(&self) -> Option<BallotHint> {
         let (_, signature) = self.signer.get()?;
         let proof = self.proof.get().map(|(_, verified)| verified.hint.clone());
@@ -148,9 +136,7 @@ impl SignedBallot {
 
 impl CheckedBallot {
     /// Reads the ballot of a statement without verifying the signature.
-    ///
-    /// # Errors
-    /// The form is invalid.
+    /// Fails if the form is invalid.
     pub fn parse(jws: &str) -> Result<Self, Refusal> {
         read_at_lowest_level(&parse_statement(jws)?).map(|(ballot, _)| ballot)
     }

@@ -22,7 +22,6 @@ impl TierSet {
 impl RequiredTier {
     /// Adds what the tier needs to `text`, from which `document` was read. A category and a share for absent electors
     /// that the author has chosen stay. The result is canonical if `text` was.
-    #[must_use]
     pub fn complete(&self, text: &str, document: &Document) -> String {
         let mut text = text.to_owned();
         let is_too_low = |category: &Category| document.category < *category;
@@ -46,7 +45,6 @@ impl RequiredTier {
 
 impl Document {
     /// Returns how many agents must approve a request, and how many are asked.
-    #[must_use]
     pub fn approvals_needed(&self) -> Option<(u64, u64)> {
         let Some(Electorate::Agents(asked)) = &self.electorate else {
             return None;

@@ -62,8 +62,6 @@ impl ZoneOffsets {
     pub(crate) const UTC: &Self = &Self { name: String::new(), offset_minutes: 0, changes: Vec::new() };
 
     /// Checks that these could be the offsets of a real time zone.
-    ///
-    /// # Errors
     /// Returns the first fault.
     pub fn check(&self) -> Result<(), ZoneFault> {
         let is_in_names = |byte: u8| byte.is_ascii_alphanumeric() || b"/_+-".contains(&byte);

@@ -74,7 +74,6 @@ macro_rules! acts {
             pub const ALL: &[OperationSpec] = &[$($act::DECLARED),+];
 
             /// Returns the description of this kind of act.
-            #[must_use]
             pub const fn declared(&self) -> OperationSpec {
                 match self {
                     $(Self::$act(_) => $act::DECLARED,)+
@@ -227,7 +226,6 @@ acts! {
 impl Act {
     /// Returns true if a decider refuses a change that somebody else made. A decider can do so even after it was
     /// removed, and with a key that somebody else has revoked.
-    #[must_use]
     pub const fn is_refusal_by_decider(&self) -> bool {
         matches!(self, Self::RefuseDeciders(_) | Self::RefuseKey(_))
     }
@@ -241,13 +239,11 @@ impl Act {
     }
 
     /// The canonical JSON document, which is signed.
-    #[must_use]
     pub fn document(&self) -> String {
         written(self)
     }
 
     /// SHA-256 of the document.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         Digest::of(self.document())
     }

@@ -68,8 +68,6 @@ impl Ledger {
     }
 
     /// Applies the log entry at `index`. `stamp` is the timestamp that the leader gave to the entry.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read. The ledger may then be changed in part, so it must be dropped.
     pub fn apply(
         &mut self,
@@ -82,9 +80,7 @@ impl Ledger {
     }
 
     /// Like [`apply`](Self::apply), but takes the entry's ballots as they were [prepared](Self::prepare_ballots).
-    ///
-    /// # Errors
-    /// Like [`apply`](Self::apply).
+    /// Fails like [`apply`](Self::apply).
     pub fn apply_prepared(
         &mut self,
         archive: &dyn Archive,
@@ -332,13 +328,11 @@ impl Ledger {
         }
     }
 
-    #[must_use]
     pub const fn core(&self) -> &CoreRecord {
         &self.core
     }
 
     /// Returns the time of the next automatic step, at which the leader must add a tick to the log.
-    #[must_use]
     pub fn next_due(&self) -> Option<LedgerTime> {
         if self.is_unsettled() || self.erasures.moved.is_some() || self.is_filling_index() {
             return Some(self.core.time);
@@ -351,7 +345,6 @@ impl Ledger {
     }
 
     /// Returns true if an entry with this timestamp would begin with automatic steps.
-    #[must_use]
     pub fn is_due(&self, stamp: LedgerTime) -> bool {
         let time = self.core.time.max(stamp);
         self.is_unsettled()
@@ -365,26 +358,22 @@ impl Ledger {
     }
 
     /// Returns true if the next log entry will begin by updating the conduct records of voters after closings.
-    #[must_use]
     pub fn is_unsettled(&self) -> bool {
         !self.core.unsettled.is_empty() || !self.chores.is_empty()
     }
 
     /// The committee of the newest epoch. `None` if the cluster has no committee.
-    #[must_use]
     pub const fn committee(&self) -> Option<&CommitteeRecord> {
         self.committee.as_ref()
     }
 
     /// The root of the transparency tree over all audit entries. [`tree_root`](crate::reading::query::tree_root)
     /// computes the same from the tables.
-    #[must_use]
     pub fn tree_root(&self) -> Digest {
         self.tree.root()
     }
 
     /// The number of proposals that can still change automatically.
-    #[must_use]
     pub fn open_proposals(&self) -> usize {
         self.agenda.len()
     }
@@ -392,7 +381,6 @@ impl Ledger {
 
 impl Answer {
     /// Returns true if the command was refused, or all items of a batch.
-    #[must_use]
     pub fn is_refused(&self) -> bool {
         audit_code(&self.outcome) != "ok"
     }

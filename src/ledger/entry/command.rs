@@ -52,36 +52,29 @@ impl VersionedEntry {
 }
 
 impl Entry {
-    #[must_use]
     pub fn encode(self) -> Vec<u8> {
         VersionedEntry::V1(self).encode()
     }
 
     /// Encodes an entry with a hint for each of its ballots. The rules never see the hints.
-    #[must_use]
     pub fn encode_with_hints(self, hints: Vec<BallotHint>) -> Vec<u8> {
         VersionedEntry::Hinted(self, hints).encode()
     }
 
     /// Decodes an entry, and drops its hints.
-    ///
-    /// # Errors
     /// Fails if the bytes are not a valid encoding, or continue after the entry.
     pub fn decode(bytes: &[u8]) -> Result<Self, CodecError> {
         Self::decode_with_hints(bytes).map(|(entry, _)| entry)
     }
 
     /// Returns true if an encoded entry claims to come from the cluster itself. This is much faster than decoding it.
-    #[must_use]
     pub fn is_of_system(bytes: &[u8]) -> bool {
         // Every version begins with its number and the principal.
         matches!(postcard::take_from_bytes::<(u32, Principal)>(bytes), Ok(((_, Principal::System), _)))
     }
 
     /// Decodes an entry and its hints.
-    ///
-    /// # Errors
-    /// Like [`Entry::decode`].
+    /// Fails like [`Entry::decode`].
     pub fn decode_with_hints(bytes: &[u8]) -> Result<(Self, Vec<BallotHint>), CodecError> {
         Ok(match crate::types::codec::decode(bytes, "entry")? {
             VersionedEntry::V1(entry) => (entry, Vec::new()),
@@ -224,7 +217,6 @@ pub enum Command {
 
 impl Command {
     /// The kind of the command in the audit log.
-    #[must_use]
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::Tick => "tick",
@@ -254,7 +246,6 @@ impl Command {
     }
 
     /// The first level at which all nodes can decode the command.
-    #[must_use]
     pub fn level(&self) -> Level {
         match self {
             Self::Tick | Self::Restored { .. } | Self::RecordCertificate { .. } | Self::RaiseLevel { .. } => Level::One,
@@ -290,7 +281,6 @@ impl Command {
     /// Returns the digest for the audit log. It covers the whole command, except texts that can be erased. The signed
     /// statements in the command contain the digests of these texts. From level 6 on, the audit log has the digest
     /// of the leaf hashes for ballots instead, and from level 7 on that of their outcomes too.
-    #[must_use]
     pub fn digest(&self) -> Digest {
         if let Self::RefuseProposal { digest, .. } = self {
             return *digest;

@@ -68,8 +68,6 @@ pub struct Founding {
 
 impl Founding {
     /// Verifies the statements of a cluster's administrators.
-    ///
-    /// # Errors
     /// Fails if too few administrators have signed, their statements differ, or the committee is invalid.
     pub fn read(genesis: &Genesis, statements: &[String]) -> Result<Self, Refusal> {
         Self::verify(genesis.trust(), statements)

@@ -46,7 +46,6 @@ pub enum Ordered {
 
 impl Ordered {
     /// The kind of the command in the audit log.
-    #[must_use]
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::Step { step, .. } => step.kind(),
@@ -74,20 +73,17 @@ impl Ordered {
     }
 
     /// Returns true if a decider refuses a change that somebody else made.
-    #[must_use]
     pub const fn is_refusal_by_decider(&self) -> bool {
         matches!(self, Self::Act(act) if act.is_refusal_by_decider())
     }
 
     /// Returns the time for judging the validity of a statement with this command. It is ledger time, or the leader's
     /// clock if the command corrects ledger time.
-    #[must_use]
     pub const fn judged_at(&self, ledger: LedgerTime, clock: LedgerTime) -> LedgerTime {
         if matches!(self, Self::Act(Act::CorrectTime(_))) { clock } else { ledger }
     }
 
     /// Returns the claims of a statement that contains this command.
-    #[must_use]
     pub fn claims(&self) -> OrderClaims {
         match self {
             Self::Step { proposal, step } => OrderClaims::Step { step: *step, proposal: proposal.to_string() },
@@ -99,8 +95,6 @@ impl Ordered {
     }
 
     /// Returns the fields that a statement with this command must contain, each in a unique text form.
-    ///
-    /// # Errors
     /// Fails if no valid statement can contain the command, because a figure is out of range.
     pub(crate) fn members(&self) -> Result<ClaimTexts, Refusal> {
         members(Level::One, &self.claims())
@@ -110,8 +104,6 @@ impl Ordered {
 pub(crate) type ClaimTexts = Vec<(&'static str, String)>;
 
 /// Returns the fields of signed claims, each in a unique text form.
-///
-/// # Errors
 /// Fails if an id, a time or a figure is invalid.
 pub(crate) fn members(level: Level, claims: &OrderClaims) -> Result<ClaimTexts, Refusal> {
     let command = |name: &str| ("command", name.to_owned());
@@ -209,7 +201,6 @@ impl OrderAuthor {
     }
 
     /// The principal on whose behalf the signed command is given.
-    #[must_use]
     pub fn principal(&self) -> Principal {
         match self {
             Self::Authority(authority) => authority.principal(),
@@ -246,8 +237,6 @@ pub struct CheckedOrder<'a> {
 
 impl<'a> CheckedOrder<'a> {
     /// Parses a statement, and checks everything that does not depend on the ledger's state.
-    ///
-    /// # Errors
     /// Returns the refusal for the client.
     pub fn parse(jws: &'a str) -> Result<Self, Refusal> {
         Self::at(Level::One, jws).or_else(|_| Self::at(Level::first(Level::accepts_common_claims), jws))
@@ -272,8 +261,6 @@ impl<'a> CheckedOrder<'a> {
     }
 
     /// Checks that the statement contains this command, for this cluster, and is valid at this time.
-    ///
-    /// # Errors
     /// Fails at the first field that differs, or if no valid statement can contain the command.
     pub fn check(&self, cluster_id: Digest, order: &Ordered, clock: impl Into<StatementClock>) -> Result<(), Refusal> {
         self.check_members(cluster_id, &order.members()?, clock.into())
@@ -299,8 +286,6 @@ impl<'a> CheckedOrder<'a> {
     }
 
     /// Returns the command's `seq`.
-    ///
-    /// # Errors
     /// Fails if the statement has none.
     pub fn required_seq(&self) -> Result<u64, Refusal> {
         self.seq.ok_or_else(|| Refusal::invalid("seq", Reason::SeqMissing))
@@ -322,8 +307,6 @@ impl TrustRoot {
 
 impl Genesis {
     /// Returns the key with which an authority must have signed a statement that names `kid`.
-    ///
-    /// # Errors
     /// Fails if no administrator has this key.
     pub fn key_of(&self, authority: Authority, kid: &Kid) -> Result<PublicKey, Refusal> {
         self.trust().key_of(authority, kid)

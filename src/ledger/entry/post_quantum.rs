@@ -103,7 +103,6 @@ fn has_line_of(note: Option<&Note>, cosigner: &PostQuantumCosigner) -> bool {
 
 impl PostQuantumKeys {
     /// Returns a seat's key under the seat's name, if it has announced one.
-    #[must_use]
     pub fn cosigner(&self, cluster: &Digest, seat: &SeatRecord) -> Option<PostQuantumCosigner> {
         let announced = self.0.iter().find(|it| it.seat_key == seat.public_key)?;
         let name = seat_key_name(cluster, seat.name.as_str());
@@ -119,8 +118,6 @@ impl PostQuantumKeys {
     }
 
     /// Returns the next message that the holder of these keys owes as a seat of the committee.
-    ///
-    /// # Errors
     /// Fails if the tables cannot be read, or have an announcement that its seat has not signed.
     pub fn next_step(
         &self,

@@ -11,7 +11,6 @@ impl Entry {
     /// Returns a short entry that replaces a refused proposal in the log. It produces the same audit entry, and a retry
     /// of the request gets the same answer. Returns `None` if the proposal was not refused, or if the cluster's level
     /// does not know short entries.
-    #[must_use]
     pub fn shortened(&self, refused: &Answer) -> Option<Self> {
         let Err(refusal) = &refused.outcome else {
             return None;

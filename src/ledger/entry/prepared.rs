@@ -23,7 +23,6 @@ pub struct ReceivedBallot {
 
 impl Entry {
     /// Returns the entry that casts these ballots, and the ballots as they are prepared for it.
-    #[must_use]
     pub fn casting(received: Vec<ReceivedBallot>) -> (Self, Vec<Arc<SignedBallot>>) {
         let split = |ReceivedBallot { signed, justification }| {
             let jws = signed.jws().to_owned();
@@ -38,7 +37,6 @@ impl Entry {
 impl Ledger {
     /// Reads ballots. In a cluster with a committee, also verifies their signatures and proofs, as far as the ledger
     /// knows their keys and votes. Nothing is refused here: what fails is checked again when the ballot is cast.
-    #[must_use]
     pub fn prepare_ballots(&self, ballots: &[(&Ballot, Option<&BallotHint>)]) -> Vec<PreparedBallot> {
         let parse = |(ballot, _): &(&Ballot, _)| SignedBallot::parse(&ballot.jws).ok().map(Arc::new);
         let prepared: Vec<PreparedBallot> = ballots.iter().map(parse).collect();

@@ -30,7 +30,6 @@ pub enum EntryProof {
 }
 
 impl Command {
-    #[must_use]
     pub fn proof(&self) -> EntryProof {
         // This match has no wildcard, so that a new command does not compile without its proof.
         match self {
@@ -67,7 +66,6 @@ impl Command {
     }
 
     /// Returns the command's description if a cluster with a committee carries it out only when it is signed.
-    #[must_use]
     pub fn must_be_signed(&self) -> Option<OperationSpec> {
         if let EntryProof::Missing(declared) = self.proof() { Some(declared) } else { None }
     }

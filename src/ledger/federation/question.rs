@@ -78,7 +78,6 @@ fn require(holds: bool, field: &str) -> Result<(), FederationFault> {
 
 impl BodyVote {
     /// Returns the vote that a body's proposal is about. Returns `None` unless the proposal shows the parent's question.
-    #[must_use]
     pub fn shown_by(local: &Document) -> Option<Self> {
         let vote = Self::named_in(&local.content)?;
         let is_shown = [false, true].iter().any(|is_secret| vote.check(local, *is_secret).is_ok());
@@ -86,7 +85,6 @@ impl BodyVote {
     }
 
     /// Returns the vote that the content of a proposal names.
-    #[must_use]
     pub fn named_in(content: &str) -> Option<Self> {
         #[derive(Deserialize)]
         struct Content {
@@ -113,15 +111,12 @@ impl BodyVote {
     }
 
     /// Returns the length of the body's vote if it opens now: four fifths of the time that the parent's round has left.
-    #[must_use]
     pub fn period_s(&self, now: LedgerTime) -> u64 {
         LedgerTime(self.terms.deadline_ms).since_ms(now) / 1_250
     }
 
     /// Returns the fields of the body's proposal that follow from the parent's document.
-    ///
-    /// # Errors
-    /// A body cannot vote in this round.
+    /// Fails if a body cannot vote in this round.
     pub fn copy(&self, parent_text: &str, now: LedgerTime) -> Result<CopiedFields, FederationFault> {
         let parent = self.read_parent(parent_text)?;
         let mut rest = fields_of(parent_text)?;
@@ -197,7 +192,6 @@ impl BodyVote {
     }
 
     /// Returns the ballot that follows from a closing of the body's vote.
-    #[must_use]
     pub fn ballot(&self, statement: &Statement, result: &FullResult) -> Option<BodyBallot> {
         let choice = choice_of(statement.outcome, result, !self.terms.options.is_empty())?;
         let report = BodyReport::of(statement, result)?;

@@ -92,13 +92,11 @@ impl BodyReport {
     }
 
     /// Returns the digest of the statement that a ballot's `jti` names, if it is a body's ballot.
-    #[must_use]
     pub fn statement_in(jti: &str) -> Option<Digest> {
         jti.strip_prefix(JTI_PREFIX)?.parse().ok()
     }
 
     /// Reads the reason of a ballot. Returns `None` unless both have the form that a body gives them.
-    #[must_use]
     pub fn parse(jti: &str, reason: &str) -> Option<Self> {
         let statement = Self::statement_in(jti)?;
         let (votes, rest) = reason.split_once(", of ")?;
@@ -120,7 +118,6 @@ impl BodyReport {
     }
 
     /// Returns the first line of the reason.
-    #[must_use]
     pub fn count(&self) -> String {
         let votes = self.votes.iter();
         let votes: String = votes.map(|(choice, heads)| format!("{heads} {choice}, ")).collect();

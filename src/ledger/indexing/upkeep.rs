@@ -39,8 +39,6 @@ impl Ledger {
 
     /// Returns what the index by space needs if `changes` are written to the tables `before`. [`Self::apply`] does this
     /// itself, so it is only for changes that are made without a log entry.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn index_changes(&self, before: &dyn Archive, changes: &[Change]) -> Result<Vec<Change>, ArchiveError> {
         if !self.core.level.indexes_spaces() {

@@ -109,7 +109,6 @@ input! {
 
 impl SetLogo {
     /// Builds the operation from the content of a file.
-    #[must_use]
     pub fn new(space: Name, file: Option<&[u8]>) -> Self {
         let logo = file.map(|file| STANDARD.encode(file));
         Self { space, logo }

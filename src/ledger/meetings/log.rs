@@ -83,13 +83,11 @@ pub struct SealedText {
 
 impl MeetingEvent {
     /// Returns the canonical JSON.
-    #[must_use]
     pub fn document(&self) -> String {
         written(self)
     }
 
     /// Returns true if the event is an act whose signature the log keeps.
-    #[must_use]
     pub const fn is_act(&self) -> bool {
         match self {
             Self::AllVoted(_) | Self::Repeated(_) | Self::Removed {} | Self::Cancelled(_) | Self::Drafted(_) => false,
@@ -119,7 +117,6 @@ pub struct MeetingEntry {
 
 impl MeetingEntry {
     /// Returns the root of a log that ends with this entry.
-    #[must_use]
     pub fn root_after(&self, before: Digest) -> Digest {
         Hasher::tagged("aegis/meeting-log/1")
             .digest(&before)
@@ -135,7 +132,6 @@ impl MeetingEntry {
     }
 
     /// Returns the author of a signed entry, and the thumbprint of its key.
-    #[must_use]
     pub fn signer(&self) -> Option<(&AgentId, Kid)> {
         Some((self.by.as_ref()?, *self.jws()?.kid()))
     }
@@ -162,15 +158,12 @@ pub struct LogSignatures {
 }
 
 impl LogSignatures {
-    #[must_use]
     pub const fn new(cluster: Digest, signatures: Signatures) -> Self {
         Self { cluster, signatures, seqs: BTreeMap::new(), entries: 0 }
     }
 
     /// Checks the next entry. `key` must be a key of its author; the caller checks that with the registrar's attestation.
-    ///
-    /// # Errors
-    /// An act is not signed with this key, or another event has a signature.
+    /// Fails if an act is not signed with this key, or another event has a signature.
     pub fn check(&mut self, entry: &MeetingEntry, key: Option<&PublicKey>) -> Result<(), LogFault> {
         self.entries = self.entries.saturating_add(1);
         let is_valid = match entry.event.is_act() {

@@ -15,7 +15,6 @@ pub struct HeldProxy {
 }
 
 /// Returns every proxy that was accepted in a valid log, in the order of acceptance.
-#[must_use]
 pub fn held_proxies(log: &[MeetingEntry]) -> Vec<HeldProxy> {
     let (mut all, mut in_force) = (Vec::new(), BTreeMap::new());
     for entry in log {

@@ -21,8 +21,6 @@ pub struct Replay {
 
 impl Replay {
     /// Checks a log against the rules of meetings. It does not verify signatures.
-    ///
-    /// # Errors
     /// Returns the first entry that the ledger cannot have accepted.
     pub fn of(cluster: Digest, basis: MeetingBasis, log: &[MeetingEntry]) -> Result<Self, LogFault> {
         let at = |number| move |fault| LogFault { number, fault };

@@ -30,13 +30,11 @@ pub struct Attendee {
 pub type Attendees = BTreeMap<AgentId, Attendee>;
 
 impl Attendee {
-    #[must_use]
     pub const fn is_present(&self) -> bool {
         !self.times.len().is_multiple_of(2)
     }
 
     /// Returns false once the member can no longer arrive or give a proxy.
-    #[must_use]
     pub const fn has_changes_left(&self) -> bool {
         self.changes < CHANGES_MAX
     }

@@ -98,7 +98,6 @@ pub struct MinutesDraft {
 }
 
 impl MinutesDraft {
-    #[must_use]
     pub const fn is_final(&self) -> bool {
         self.signers.len() > 1
     }
@@ -324,41 +323,34 @@ impl Meeting {
     }
 
     /// Returns the length of the longest vote that can still open.
-    #[must_use]
     pub fn time_left_s(&self, now: LedgerTime) -> u64 {
         self.plan.ends_at.0.saturating_sub(now.max(self.plan.starts_at).0) / 1_000
     }
 
-    #[must_use]
     pub fn presides(&self, id: &AgentId) -> bool {
         self.plan.chair == *id || self.plan.deputy.as_ref() == Some(id)
     }
 
-    #[must_use]
     pub fn is_officer(&self, id: &AgentId) -> bool {
         self.plan.officers().any(|officer| officer == id)
     }
 
     /// Returns the time from which members can sign in.
-    #[must_use]
     pub const fn doors_open(&self) -> LedgerTime {
         LedgerTime(self.plan.starts_at.0.saturating_sub(DOORS_OPEN_S * 1_000))
     }
 
-    #[must_use]
     pub fn is_over(&self, at: LedgerTime) -> bool {
         self.ended_at.is_some() || self.minutes.is_some() || at >= self.plan.ends_at
     }
 
     /// Returns true if the notice has named the proposal with this digest.
-    #[must_use]
     pub fn has_named(&self, proposal: Digest) -> bool {
         self.notice.as_ref().is_some_and(|notice| notice.proposals.contains(&proposal))
     }
 
     /// Returns the least duration of a vote. The policy's shortest period protects those who are not watching, and a notice
     /// takes its place if it has come at least as early.
-    #[must_use]
     pub fn shortest_vote_s(&self, policy: &Policy, is_noticed: bool) -> u64 {
         let (last_call_s, period_s) = (self.basis.rules.last_call_s.into(), policy.voting_period_min_s);
         let is_early = |notice: &Notice| notice.at.plus_s(period_s) <= self.plan.starts_at;

@@ -26,7 +26,6 @@ pub struct AdoptedRules {
 
 impl AdoptedRules {
     /// Returns true if other rules have replaced those of a meeting before its start, so that it cannot take place.
-    #[must_use]
     pub fn voids(&self, meeting: &Meeting) -> bool {
         let mut earlier = self.earlier.iter();
         earlier.any(|(no, until)| *no == meeting.basis.adopted_by && *until < meeting.plan.starts_at)
@@ -55,7 +54,6 @@ pub struct AgendaItem {
 }
 
 impl MeetingRecord {
-    #[must_use]
     pub fn item(&self, no: ProposalNo) -> Option<&AgendaItem> {
         self.items.iter().find(|item| item.proposal == no)
     }
@@ -95,7 +93,6 @@ impl MeetingRecord {
     }
 
     /// Returns true if the notice has named a proposal, or one from which it derives.
-    #[must_use]
     pub fn is_noticed(&self, no: ProposalNo) -> bool {
         let mut sources = std::iter::successors(self.item(no), |item| self.item(item.noticed_with?));
         sources.any(|item| self.meeting.has_named(item.digest))

@@ -29,8 +29,6 @@ use crate::{tables::epochs, tables::space_index, tables::tree};
 
 impl Ledger {
     /// Loads the ledger from the tables. If the tables are empty, returns the ledger of a new cluster.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read or its records contradict each other.
     pub fn load(archive: &dyn Archive, genesis: &Genesis) -> Result<Self, ArchiveError> {
         let trust = genesis.trust().clone();

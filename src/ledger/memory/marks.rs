@@ -14,7 +14,6 @@ use crate::types::kinds::Method;
 
 impl Marks {
     /// The side that the ballot takes, or `Abstain`. `None` if the ballot marks options.
-    #[must_use]
     pub const fn side(&self) -> Option<Choice> {
         match self {
             Self::Side(choice) | Self::Credits(choice, _) => Some(*choice),
@@ -23,7 +22,6 @@ impl Marks {
     }
 
     /// A word for logs and metrics: the side, `options`, `hidden` or `encrypted`.
-    #[must_use]
     pub const fn word(&self) -> &'static str {
         match (self, self.side()) {
             (Self::Hidden, _) => "hidden",
@@ -53,8 +51,6 @@ impl Marks {
     }
 
     /// Reads the content of a ballot by a voter with `credits` credits.
-    ///
-    /// # Errors
     /// Returns a refusal that describes valid content if the content does not fit the voting method.
     pub fn read(said: &BallotAnswer, frozen: &FrozenTerms, credits: u32) -> Result<Self, Refusal> {
         if frozen.joint_key.is_some() {

@@ -63,7 +63,6 @@ pub struct Ledger {
 
 impl Ledger {
     /// Returns the last log entry that erased texts, or 0. The log and the files from before may still contain them.
-    #[must_use]
     pub const fn last_erasure(&self) -> LogIndex {
         self.erasures.last_index()
     }

@@ -83,7 +83,6 @@ impl FrozenTerms {
     }
 
     /// Returns `None` if the policy sets its own limits, since it gives the voters weights or lets the author end the vote.
-    #[must_use]
     pub fn support_rule(&self) -> Option<SupportRule> {
         let policy = &self.policy;
         let safeguards = self.safeguards_outside_meetings();
@@ -118,13 +117,11 @@ impl FrozenTerms {
 
 impl Tally {
     /// The number of electors who count as `for`, or for an option.
-    #[must_use]
     pub const fn supporters(&self) -> u64 {
         self.heads_of(Choice::For).saturating_add(self.options.heads)
     }
 
     /// Like [`Self::outcome`], with the support that the vote needs. The tally must have no delegations and no evidence.
-    #[must_use]
     pub fn supported_outcome(&self, rules: &TallyRules<'_>) -> Outcome {
         Support::of(self, rules).decide(self.outcome(rules), rules)
     }

@@ -93,13 +93,11 @@ impl TallyRules<'_> {
 
 impl ProposalRecord {
     /// Returns the requirement of the present round. Approvals, votes on options and unopened votes have none.
-    #[must_use]
     pub fn requirement(&self) -> Option<Requirement> {
         self.frozen.as_ref()?.requirement(self.round_of_series())
     }
 
     /// Returns the rules for the present round, once voting has opened.
-    #[must_use]
     pub fn rules(&self) -> Option<TallyRules<'_>> {
         let frozen = self.frozen.as_ref();
         frozen.map(|frozen| frozen.rules(self.round_of_series()))
@@ -108,13 +106,11 @@ impl ProposalRecord {
 
 impl FrozenTerms {
     /// Returns the requirement of a round. Approvals and votes on options have none.
-    #[must_use]
     pub fn requirement(&self, round: u32) -> Option<Requirement> {
         (self.options.is_empty() && self.method != Method::KOfN).then(|| self.rules(round).requirement())
     }
 
     /// Returns the rules for a round with these terms.
-    #[must_use]
     pub fn rules(&self, round: u32) -> TallyRules<'_> {
         TallyRules {
             policy: &self.policy,
@@ -176,19 +172,16 @@ impl Tally {
     }
 
     /// The number of voters for a choice.
-    #[must_use]
     pub const fn heads_of(&self, choice: Choice) -> u64 {
         choice.slot(self.heads)
     }
 
     /// The voting power for a choice.
-    #[must_use]
     pub const fn power_of(&self, choice: Choice) -> u128 {
         choice.slot(self.power)
     }
 
     /// The number of all ballots, including excluded ones.
-    #[must_use]
     pub fn heads_cast(&self) -> u64 {
         let [sides, abstained] = self.excluded;
         self.heads
@@ -199,13 +192,11 @@ impl Tally {
     }
 
     /// The voting power of all ballots that are not excluded, including abstentions.
-    #[must_use]
     pub fn power_cast(&self) -> u128 {
         self.power.iter().fold(self.options.power, |sum, power| sum.saturating_add(*power))
     }
 
     /// The share of a choice in the voting power of all counted ballots, truncated to nine decimals.
-    #[must_use]
     pub fn share_of(&self, choice: Choice) -> Ppb {
         Ppb::fraction(self.power_of(choice), self.power_cast())
     }
@@ -222,7 +213,6 @@ impl Tally {
     }
 
     /// Returns true if enough electors voted.
-    #[must_use]
     pub fn has_quorum(&self, rules: &TallyRules<'_>) -> bool {
         self.quorum_heads(rules.policy) >= rules.quorum_required
     }
@@ -239,7 +229,6 @@ impl Tally {
     }
 
     /// Returns the outcome that the quorum and the threshold give if the round ended now, for methods with two sides.
-    #[must_use]
     pub fn outcome(&self, rules: &TallyRules<'_>) -> Outcome {
         if rules.method == Method::KOfN {
             return match self.heads_of(Choice::For) >= rules.quorum_required {
@@ -267,7 +256,6 @@ impl Tally {
     }
 
     /// Returns true if the detection rules should be reviewed: more than 30 % of at least five voters are flagged.
-    #[must_use]
     pub const fn needs_recalibration(&self) -> bool {
         self.is_flagged_beyond(30)
     }
@@ -314,7 +302,6 @@ impl Tally {
     }
 
     /// Returns the share of the votes cast that `for` must reach at this turnout. Absent electors can raise it above 1.
-    #[must_use]
     pub fn threshold_at_turnout(&self, rules: &TallyRules<'_>) -> Ppb {
         let (nobody, absent) = (OutstandingVotes::default(), None);
         let cast = self.denominator(&TallyRules { absent, ..*rules }, nobody);
@@ -340,7 +327,6 @@ impl Tally {
     }
 
     /// Returns true if `for` meets the requirement, assuming that all electors in `opposed` also vote `against`.
-    #[must_use]
     pub fn approves(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> bool {
         let (requirement, favour) = (rules.requirement(), self.power_of(Choice::For));
         if requirement.of == ShareBase::Electors {
@@ -350,7 +336,6 @@ impl Tally {
     }
 
     /// Returns true if the outcome depends on the version of the rule for those present.
-    #[must_use]
     pub fn depends_on_present_rule(&self, rules: &TallyRules<'_>) -> bool {
         let under = |rule| self.outcome(&TallyRules { present: Some(rule), ..*rules });
         rules.present.is_some() && under(PresentRule::HalfIsEnough) != under(PresentRule::MoreThanHalf)
@@ -402,7 +387,6 @@ impl Tally {
 
 impl Outcome {
     /// Returns true if another round follows this outcome.
-    #[must_use]
     pub const fn is_followed(self, rules: &TallyRules<'_>) -> bool {
         match self {
             Self::Contested => true,

@@ -69,7 +69,6 @@ impl Operation for RefuseKey {
 
 impl AgentRecord {
     /// Returns true if at this time the key can sign ballots on decisions that affect all spaces.
-    #[must_use]
     pub fn can_decide_with(&self, kid: &Kid, at: LedgerTime) -> bool {
         let given = self.given_keys.iter().find(|given| given.kid == *kid);
         given.is_none_or(|given| given.at <= at)

@@ -187,13 +187,11 @@ impl DecidersRecord {
     }
 
     /// The named deciders, or `None` if none are named.
-    #[must_use]
     pub fn list(&self) -> Option<&[AgentId]> {
         self.named.as_ref().map(|named| named.deciders.as_slice())
     }
 
     /// The number of deciders who must vote, or `None` if all agents of `default` decide.
-    #[must_use]
     pub fn voting_min(&self) -> Option<u64> {
         match (self.list(), self.residents) {
             (Some(named), _) => {
@@ -230,7 +228,6 @@ impl DecidersRecord {
 
 impl Ledger {
     /// The record of the deciders.
-    #[must_use]
     pub const fn deciders(&self) -> &DecidersRecord {
         &self.deciders
     }

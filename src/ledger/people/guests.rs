@@ -96,7 +96,6 @@ impl GuestKeyRecord {
     }
 
     /// The key with the statements that bind it to the guest.
-    #[must_use]
     pub fn into_key(self) -> AgentKey {
         let (attestation, proof) = self.bond.statements(&self.key.public_key().kid());
         AgentKey { key: self.key, attestation, proof }
@@ -105,7 +104,6 @@ impl GuestKeyRecord {
 
 impl AgentId {
     /// The id of the host, if this is the id of a guest that has one: `fair` for `fair:1`.
-    #[must_use]
     pub fn host(&self) -> Option<Self> {
         let (host, _) = self.as_str().split_once(':')?;
         host.parse().ok()

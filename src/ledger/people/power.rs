@@ -218,7 +218,6 @@ impl Ledger {
 
 impl AgentId {
     /// Returns true if this is the id of `host`, or of a guest that `host` hosts.
-    #[must_use]
     pub fn is_of(&self, host: &Self) -> bool {
         let rest = self.as_str().strip_prefix(host.as_str());
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(':'))
@@ -262,7 +261,6 @@ impl ElectorateFilter {
 
 impl ElectorateRecord {
     /// Returns the RFC 6962 root over the [leaves](Elector::leaf) of the electors.
-    #[must_use]
     pub fn root(&self) -> aegis_crypto::Digest {
         merkle::root(self.electors.iter().map(Elector::leaf))
     }
@@ -272,7 +270,6 @@ impl Elector {
     /// Returns the elector's leaf in the Merkle tree, which every ballot signs: the length of the id in bytes, the id,
     /// the power, the credits, and the index of the delegate counted from 1, or 0 without a delegate. Numbers are
     /// 64-bit big-endian integers.
-    #[must_use]
     pub fn leaf(&self) -> Vec<u8> {
         let id = self.id.as_str().as_bytes();
         let len = u64::try_from(id.len()).unwrap_or(u64::MAX);
@@ -288,7 +285,6 @@ impl Elector {
     }
 
     /// Creates an elector from a bundle. Bundles contain ids, but no agent numbers.
-    #[must_use]
     pub const fn of_bundle(id: AgentId, power: Ppb, credits: u32, delegate: Option<u32>) -> Self {
         Self { agent: AgentNo(0), id, power, zero: None, credits, delegate }
     }

@@ -419,7 +419,6 @@ impl SpaceRecord {
 
     /// Returns the number of ballots on the day of `now`. Only the number for the day of the last ballot is stored, so
     /// the result is 0 for all other days.
-    #[must_use]
     pub const fn ballots_on_day_of(&self, now: LedgerTime) -> u32 {
         match self.day == day(now) {
             true => self.ballots,

@@ -29,20 +29,16 @@ pub struct RowRange {
 
 impl RowRange {
     /// The rows whose keys begin with a prefix. The empty prefix gives the whole table.
-    #[must_use]
     pub fn under(table: Table, prefix: &[u8]) -> Self {
         Self { table, from: prefix.to_vec(), to: key::after_prefix(prefix) }
     }
 
-    #[must_use]
     pub fn contains(&self, table: Table, row_key: &[u8]) -> bool {
         self.table == table && *self.from <= *row_key && self.to.as_deref().is_none_or(|to| row_key < to)
     }
 }
 
 /// Returns ranges that cover every row from which something was erased after a node's last cleaning.
-///
-/// # Errors
 /// Fails if the archive cannot be read.
 pub fn erased_rows(archive: &dyn Archive, last: Option<CleanedNodeRecord>) -> Result<Vec<RowRange>, ArchiveError> {
     // Up to level 3, the reasons were in this table.

@@ -226,13 +226,11 @@ pub struct ProposalView {
 
 impl ProposalView {
     /// The winning option, if there is one.
-    #[must_use]
     pub fn winner(&self) -> Option<&OptionId> {
         self.record.closed.as_ref()?.winner.as_ref()
     }
 
     /// Returns true if the decision is still to come: voting is open or goes on, or waits for an arbiter or an administrator.
-    #[must_use]
     pub fn is_pending(&self) -> bool {
         let (record, rules) = (&self.record, self.record.rules());
         record.closed.as_ref().is_none_or(|closed| {
@@ -244,7 +242,6 @@ impl ProposalView {
     }
 
     /// The share of electors who have voted, regardless of their voting power.
-    #[must_use]
     pub fn participation(&self) -> Ppb {
         let electorate = self.record.frozen.as_ref().map_or(0, |frozen| frozen.electorate_size);
         Ppb::fraction(u128::from(self.tally.heads_cast()), u128::from(electorate))

@@ -39,8 +39,6 @@ pub struct ErasureRemains {
 
 impl ErasureRecord {
     /// Finds the texts that the order has not erased.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn remains(&self, archive: &dyn Archive) -> Result<ErasureRemains, ArchiveError> {
         let mut remains = ErasureRemains::default();

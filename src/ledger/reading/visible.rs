@@ -41,19 +41,16 @@ pub struct ReadAccess {
 
 impl ReadAccess {
     /// The rights of a reader who may read everything.
-    #[must_use]
     pub fn everything() -> Self {
         Self { all: true, ..Self::default() }
     }
 
     /// Whether the reader may read all spaces, and has asked for all of them.
-    #[must_use]
     pub const fn sees_all(&self) -> bool {
         self.all && self.only.is_none()
     }
 
     /// Whether to show a space to the reader. `None` stands for `default`.
-    #[must_use]
     pub fn sees(&self, space: Option<&SpaceRecord>) -> bool {
         let id = space.map(|space| &space.id);
         let may_read = match space {

@@ -84,8 +84,6 @@ pub struct Recount {
 
 impl Recount {
     /// Begins a recount. The electors must be sorted by id.
-    ///
-    /// # Errors
     /// Fails if the terms contradict each other or the electors.
     pub fn new(terms: RecountTerms, electors: impl IntoIterator<Item = Elector>) -> Result<Self, RecountError> {
         let (mut poll, mut elector_ids) = (Poll::new(terms.frozen.method), ElectorIds::default());
@@ -122,7 +120,6 @@ impl Recount {
         self
     }
 
-    #[must_use]
     pub const fn proposal(&self) -> ProposalNo {
         self.terms.proposal
     }
@@ -137,26 +134,21 @@ impl Recount {
     }
 
     /// The number of ballots counted so far.
-    #[must_use]
     pub fn ballots(&self) -> u64 {
         self.ballots.size()
     }
 
     /// The sum of the ballots counted so far, if the vote is secret.
-    #[must_use]
     pub fn sealed_sum(&self) -> Option<SealedSum> {
         Some(self.encrypted.as_ref()?.seal(self.ballots.root()))
     }
 
     /// The number of electors who have not voted themselves.
-    #[must_use]
     pub fn not_voted(&self) -> u64 {
         self.poll.outstanding().heads
     }
 
     /// Parses the next ballot. Pass it to [`Self::add`] to count it.
-    ///
-    /// # Errors
     /// Returns [`RecountError::Ballot`] if it is not a well-formed ballot.
     pub fn read(&self, jws: &str) -> Result<SignedBallot, RecountError> {
         SignedBallot::parse(jws).map_err(|refusal| self.fault(BallotFault::Form(refusal)))
@@ -164,8 +156,6 @@ impl Recount {
 
     /// Counts the next ballot. `key` must be a key of the voter that the ballot names; the caller checks that with the
     /// registrar's attestation. Returns whether it is now the voter's ballot that counts.
-    ///
-    /// # Errors
     /// Returns [`RecountError::Ballot`] if the ballot is invalid. It is not counted then.
     pub fn add(&mut self, signed: &SignedBallot, key: &PublicKey) -> Result<bool, RecountError> {
         let checked = self.check_ballot(signed, key);
@@ -189,8 +179,6 @@ impl Recount {
 
     /// Checks whether a closing at `closed_at` wrongly omits this ballot: the voter signed it in time, and it would
     /// count if it were the next one.
-    ///
-    /// # Errors
     /// Returns the reason if the ballot would not count.
     pub fn omits(&self, signed: &SignedBallot, key: &PublicKey, closed_at: LedgerTime) -> Result<(), BallotFault> {
         let (index, ..) = self.check_ballot(signed, key)?;
@@ -265,8 +253,6 @@ impl Recount {
     }
 
     /// Returns true if two ballots of a voter contradict each other, so neither can be a change of mind.
-    ///
-    /// # Errors
     /// Fails if one of the ballots is not valid for this vote.
     pub fn contradict(&self, one: &CheckedBallot, other: &CheckedBallot) -> Result<bool, BallotFault> {
         self.check_binding(one)?;
@@ -298,7 +284,6 @@ impl Recount {
     }
 
     /// Ends the recount. `evidence` is the evidence that was recorded in the round.
-    #[must_use]
     pub fn finish(mut self, evidence: &[(AgentId, EvidenceRecord)]) -> Recounted {
         for (agent, piece) in evidence {
             if let Some(index) = self.electors.index_of(agent) {

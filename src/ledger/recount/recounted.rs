@@ -59,18 +59,15 @@ pub enum Timing {
 
 impl Recounted {
     /// The final tally.
-    #[must_use]
     pub const fn tally(&self) -> &Tally {
         &self.counted.tally
     }
 
-    #[must_use]
     pub const fn result(&self) -> &FullResult {
         &self.counted.result
     }
 
     /// Returns the result that a statement should name. A round that was counted before its cancellation keeps its result.
-    #[must_use]
     pub fn result_for(&self, statement: &Statement) -> FullResult {
         match statement.outcome == Outcome::Cancelled && statement.result != self.result().digest() {
             true => self.counted.cancelled(&self.terms.frozen),
@@ -79,19 +76,16 @@ impl Recounted {
     }
 
     /// The outcome that follows from the ballots.
-    #[must_use]
     pub const fn outcome(&self) -> Outcome {
         self.counted.outcome
     }
 
     /// The winning option, if there is one.
-    #[must_use]
     pub const fn winner(&self) -> Option<&OptionId> {
         self.counted.winner.as_ref()
     }
 
     /// Returns true if the round is approved without safeguards, and would not be with them.
-    #[must_use]
     pub fn lacks_support(&self, document: &Document) -> bool {
         let frozen = &self.terms.frozen;
         let frozen = FrozenTerms { safeguards: Safeguards::of(document, frozen), ..frozen.clone() };
@@ -100,7 +94,6 @@ impl Recounted {
     }
 
     /// Returns true if another round automatically follows a closing with this outcome.
-    #[must_use]
     pub fn is_followed(&self, outcome: Outcome) -> bool {
         let rules = self.terms.frozen.rules(self.terms.round_of_series);
         outcome.is_followed(&rules)
@@ -138,8 +131,6 @@ impl Recounted {
     }
 
     /// Returns the reason why the round closed at the time in the statement.
-    ///
-    /// # Errors
     /// Returns [`RecountError::Statement`] if the round could not have closed then.
     pub fn timing(&self, statement: &Statement) -> Result<Timing, RecountError> {
         let frozen = &self.terms.frozen;
@@ -180,8 +171,6 @@ impl Recounted {
     }
 
     /// Compares the statement with the terms, the ballots and the result.
-    ///
-    /// # Errors
     /// Returns [`RecountError::Statement`] with the first field that differs.
     pub fn check(&self, statement: &Statement) -> Result<(), RecountError> {
         // A cancellation decides nothing, and it ends the votes of a meeting that the committee cannot check.

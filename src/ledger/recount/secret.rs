@@ -103,8 +103,6 @@ impl Decryption {
 impl Recounted {
     /// Replaces the result of a sealed round by the decrypted one. `committee` is the committee of the joint key's
     /// epoch.
-    ///
-    /// # Errors
     /// Fails if the sealed statement contradicts the recount, or if the decryption is invalid.
     pub fn decrypt(
         mut self,

@@ -60,7 +60,6 @@ fn known_tally_version(frozen: &FrozenTerms) -> String {
 impl Document {
     /// Returns the counting settings that apply to a vote with this tally version. The earlier versions ignore them,
     /// since a document from below level 3 can have anything in their place.
-    #[must_use]
     pub fn counting_in(&self, tally_version: u32) -> CountingSettings {
         match tally_version >= SETTINGS_TALLY_VERSION {
             true => self.counting(),
@@ -72,8 +71,6 @@ impl Document {
 impl Recount {
     /// Checks that the terms follow from the proposal's document and the policy, and that each elector can be one and
     /// has a possible voting power.
-    ///
-    /// # Errors
     /// Returns [`RecountError::Terms`] or [`RecountError::Elector`] with the first contradiction.
     pub fn check_opening(&self, document: &Document) -> Result<(), RecountError> {
         let frozen = &self.terms.frozen;
@@ -146,15 +143,12 @@ impl Recount {
 
     /// Returns true if the signed data do not show when voting opened. This is the case if the document contains a
     /// fixed deadline and not a duration.
-    #[must_use]
     pub fn opened_at_any_time(&self, document: &Document) -> bool {
         let is_first_of_many = self.terms.round == 1 && self.terms.frozen.max_rounds > 1;
         document.deadline.is_absolute() && !is_first_of_many
     }
 
     /// Checks that a voter has the weight that the registrar attests, and that agents of its type can vote.
-    ///
-    /// # Errors
     /// Returns [`BallotFault::NotAnElector`], [`BallotFault::Weight`] or [`BallotFault::Type`].
     pub fn check_voter(
         &self,

@@ -46,14 +46,11 @@ impl Answer {
     }
 
     /// Encodes the answer for the node that received the request.
-    #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         self.encode_behind(())
     }
 
     /// Decodes the output of [`Answer::encode`].
-    ///
-    /// # Errors
     /// Fails if the bytes are not a valid encoding.
     pub fn decode(bytes: &[u8]) -> Result<Self, CodecError> {
         let ((), answer) = Self::decode_behind(bytes, "answer")?;

@@ -19,13 +19,11 @@ pub enum RefusalCause {
 
 impl Refusal {
     /// Returns true if the ballot or its voter is the [cause](Self::cause) of the refusal, and false if its delivery is.
-    #[must_use]
     pub fn is_caused_by_ballot(&self) -> bool {
         self.cause() != RefusalCause::Delivery
     }
 
     /// Returns why a ballot has got this refusal.
-    #[must_use]
     pub fn cause(&self) -> RefusalCause {
         // This match has no wildcard, so that a new refusal cannot make validators forget ballots unnoticed.
         match self {

@@ -12,14 +12,12 @@ macro_rules! codes {
             /// All codes with their meanings.
             pub const ALL: &[(Self, &str)] = &[$((Self::$variant, $meaning),)+];
 
-            #[must_use]
             pub const fn as_str(self) -> &'static str {
                 match self {
                     $(Self::$variant => $code,)+
                 }
             }
 
-            #[must_use]
             pub const fn status(self) -> u16 {
                 match self {
                     $(Self::$variant => $status,)+

@@ -360,13 +360,11 @@ pub enum Refused<T> {
 impl Refusal {
     /// Returns true if a space with the requested name already exists. This is an `InvalidField`, since there is no
     /// separate variant for it.
-    #[must_use]
     pub const fn is_space_taken(&self) -> bool {
         matches!(self, Self::InvalidField { reason: Reason::SpaceExists(_), .. })
     }
 
     /// Creates the refusal of a statement that is not a valid JWS of its signer.
-    #[must_use]
     pub fn bad_signature(error: &JwsError) -> Self {
         Self::BadSignature { reason: Reason::Statement(Box::new(error.clone())) }
     }
@@ -384,7 +382,6 @@ impl Refusal {
     }
 
     /// Creates the refusal of a statement that names another key than its agent has.
-    #[must_use]
     pub fn other_key(named: Kid, current: Kid) -> Self {
         Self::BadSignature { reason: Reason::OtherKey(Box::new(OtherKey { named, current })) }
     }
@@ -400,7 +397,6 @@ impl Refusal {
     }
 
     /// Returns the tier of a proposal that was refused because it asks for too little.
-    #[must_use]
     pub fn required_tier(&self) -> Option<&RequiredTier> {
         let Self::PolicyViolation { detail: Reason::Tier(fault), .. } = self else {
             return None;
@@ -448,12 +444,10 @@ fn how_to_replace(seq: Option<u64>, iat: i64) -> String {
 
 impl<T> Refused<T> {
     /// The stable `code` of the problem document.
-    #[must_use]
     pub const fn code(&self) -> &'static str {
         self.problem_code().as_str()
     }
 
-    #[must_use]
     pub const fn problem_code(&self) -> ProblemCode {
         match self {
             Self::UnknownProposal { .. } => ProblemCode::UnknownProposal,

@@ -98,8 +98,6 @@ impl EthicalRule {
     }
 
     /// Checks a proposal.
-    ///
-    /// # Errors
     /// Returns a refusal with the rule's name if the proposal violates the rule.
     pub(crate) fn check(&self, subject: &RuleInput<'_>) -> Result<(), Refusal> {
         if !self.applies_to(subject) {

@@ -39,8 +39,7 @@ const fn usual_last_call_s() -> u32 {
 }
 
 impl MeetingRules {
-    /// # Errors
-    /// A number is out of range.
+    /// Fails if a number is out of range.
     pub fn check(&self) -> Result<(), Refusal> {
         let figures = [
             ("notice_days", self.notice_days, 0, NOTICE_DAYS_MAX),
@@ -57,14 +56,12 @@ impl MeetingRules {
     }
 
     /// Returns the number of members who must be present or represented when a vote opens.
-    #[must_use]
     pub fn quorum_of(&self, electors: u64) -> u64 {
         self.quorum_share.ceil_of(electors).max(self.quorum_members.into()).max(1)
     }
 
     /// Returns the policy of a vote in a meeting. Attendance replaces its quorum of ballots, and nobody could attend a later
     /// round or a second vote after an appeal.
-    #[must_use]
     pub fn applied_to(&self, policy: Policy) -> Policy {
         Policy {
             method: match policy.method {
@@ -95,7 +92,6 @@ impl MeetingRules {
     }
 
     /// Returns the canonical JSON, which the id of a meeting covers.
-    #[must_use]
     pub fn to_canonical(&self) -> String {
         let text = serde_json::to_string(self).expect("rules have only numbers and truth values");
         canonicalize(&text, 2).expect("what serde_json writes is JSON")

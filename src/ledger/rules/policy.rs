@@ -117,7 +117,6 @@ fn method_of_policy<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Method
 impl Policy {
     /// The rules of approvals, which are the same in every cluster and every space. No policy can make approvals easier
     /// to get.
-    #[must_use]
     pub fn approval() -> Self {
         Self {
             name: "approval".parse().expect("the name is valid"),
@@ -148,7 +147,6 @@ impl Policy {
     }
 
     /// The policy that a category points to when a cluster begins.
-    #[must_use]
     pub fn initial(category: Category) -> Self {
         let standard = Self {
             name: category.first_policy(),
@@ -190,7 +188,6 @@ impl Policy {
     }
 
     /// A preset for votes of agents about their own safety.
-    #[must_use]
     pub fn safety() -> Self {
         Self {
             name: "safety".parse().expect("the name is valid"),
@@ -206,7 +203,6 @@ impl Policy {
     }
 
     /// A preset for critical votes of agents about their own safety.
-    #[must_use]
     pub fn safety_critical() -> Self {
         Self {
             name: "safety-critical".parse().expect("the name is valid"),
@@ -217,7 +213,6 @@ impl Policy {
     }
 
     /// The policy for agents that answer questions together. An administrator can install it.
-    #[must_use]
     pub fn panel() -> Self {
         Self {
             name: "panel".parse().expect("the name is valid"),
@@ -233,7 +228,6 @@ impl Policy {
     }
 
     /// The policies that every genesis names.
-    #[must_use]
     pub fn all_initial() -> Vec<Self> {
         let of_categories = Category::ALL.map(Self::initial);
         let presets = [Self::safety(), Self::safety_critical()];
@@ -242,7 +236,6 @@ impl Policy {
 
     /// The policies with which a cluster at this level begins. The genesis document contains the digest of the policies
     /// of level 1, since released verifiers know no other policies. Newer policies are installed through the log.
-    #[must_use]
     pub fn all_first(level: Level) -> Vec<Self> {
         if !level.has_second_policies() {
             return Self::all_initial();
@@ -264,15 +257,12 @@ impl Policy {
     }
 
     /// Returns true if two policies differ at most in their versions.
-    #[must_use]
     pub fn has_same_rules(&self, other: &Self) -> bool {
         let version = self.version;
         *self == Self { version, ..other.clone() }
     }
 
     /// Checks that the settings are consistent.
-    ///
-    /// # Errors
     /// Fails with the first inconsistency.
     pub fn check(&self) -> Result<(), Refusal> {
         let invalid = |field: &str, reason: Reason| Err(Refusal::invalid(&format!("policy.{field}"), reason));
@@ -316,21 +306,18 @@ impl Policy {
     }
 
     /// The canonical JSON text, which every ballot binds.
-    #[must_use]
     pub fn to_canonical(&self) -> String {
         let text = serde_json::to_string(self).expect("a policy has only fields that JSON can write");
         canonicalize(&text, DEPTH_MAX).expect("what serde_json writes is JSON")
     }
 
     /// Returns true if other evidence than equivocation may exclude ballots from a tally.
-    #[must_use]
     pub fn flags_alter_tallies(&self) -> bool {
         self.method == Method::ConfidenceWeighted || self.reputation_threshold > Ppb(0)
     }
 
     /// The number of voters that make a quorum. An author may ask for a greater share than the policy's, not a smaller
     /// one.
-    #[must_use]
     pub fn quorum_of(&self, electorate_size: u64, asked: Option<Ratio>) -> u64 {
         let share = asked.map_or(self.quorum_minimum, |asked| asked.max(self.quorum_minimum));
         share.ceil_of(electorate_size).max(self.quorum_heads_min).max(1)
@@ -343,7 +330,6 @@ fn count(agents: &[AgentId]) -> u64 {
 
 /// The digest of the policies with which every cluster begins. The genesis document contains it, so a node with other
 /// policies refuses to start.
-#[must_use]
 pub fn initial_policies_digest() -> Digest {
     let mut hasher = Hasher::tagged("aegis/policies/1");
     for policy in Policy::all_initial() {

@@ -52,7 +52,6 @@ impl Requirement {
     }
 
     /// Combines a threshold and a rule for ties, in the simplest form.
-    #[must_use]
     pub fn new(share: Ratio, of: ShareBase, tie: Tie) -> Self {
         // Products with a long fraction can saturate, so only a short one implies a lead.
         let needs_lead = tie == Tie::Reject && !(share.exceeds_half() && share.is_short());
@@ -78,7 +77,6 @@ impl Requirement {
     }
 
     /// Returns true if `for` wins. `base` is the voting power that [`Self::of`] names.
-    #[must_use]
     pub fn is_met(self, favour: u128, against: u128, base: u128) -> bool {
         let has_share = match self.comparison {
             ShareComparison::AtLeast => favour > 0 && self.share.is_reached_by(favour, base),
@@ -92,7 +90,6 @@ impl Requirement {
     }
 
     /// Returns the number of equal votes that make the share of `base` votes.
-    #[must_use]
     pub fn votes_needed(self, base: u64) -> u64 {
         let reaching = self.share.ceil_of(base);
         let is_enough = Self { lead: None, ..self }.is_met(reaching.into(), 0, base.into());
@@ -101,7 +98,6 @@ impl Requirement {
 }
 
 impl PresentRule {
-    #[must_use]
     pub fn requirement(self, threshold: Ratio, tie: Tie) -> Requirement {
         match self == Self::MoreThanHalf && threshold == Ratio::HALF {
             true => Requirement::plain(ShareComparison::MoreThan, threshold, ShareBase::Present),
@@ -112,7 +108,6 @@ impl PresentRule {
 
 impl Policy {
     /// Returns the requirement of a first round. `present` is `None` unless the vote needs a majority of those present.
-    #[must_use]
     pub fn requirement(&self, method: Method, threshold: Ratio, present: Option<PresentRule>) -> Requirement {
         match present {
             _ if method == Method::Unanimous => {

@@ -27,7 +27,6 @@ pub struct SupportRule {
 
 impl Policy {
     /// Returns the time that electors need to answer in one round.
-    #[must_use]
     pub fn fair_time_ms(&self, changes_cluster: bool) -> u64 {
         let round_ms = round_ms(self.voting_period_s, self.max_rounds);
         if changes_cluster { round_ms } else { round_ms.min(DAY_MS) }

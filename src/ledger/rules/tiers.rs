@@ -69,9 +69,7 @@ impl TierSet {
     }
 
     /// Reads the amount in the text of a document. Returns `None` if the field is missing.
-    ///
-    /// # Errors
-    /// The value is not a whole number from 0.
+    /// Fails if the value is not a whole number from 0.
     pub fn amount_in(&self, text: &str) -> Result<Option<u64>, Refusal> {
         let Some(value) = find(text, &self.field) else {
             return Ok(None);
@@ -85,7 +83,6 @@ impl TierSet {
     }
 
     /// Returns the tier of a proposal, if it is in one. `earlier` is the sum of its author's amounts in the window.
-    #[must_use]
     pub fn tier_of(&self, amount: Option<u64>, earlier: u64) -> Option<RequiredTier> {
         let sum = match amount {
             Some(amount) => amount.saturating_add(earlier),

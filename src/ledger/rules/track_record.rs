@@ -37,20 +37,17 @@ impl TrackRecord {
         self.answers.drain(..self.answers.len().saturating_sub(ANSWERS_MAX));
     }
 
-    #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.answers.is_empty()
     }
 
     /// Returns the numbers of right and of wrong answers.
-    #[must_use]
     pub fn right_and_wrong(&self) -> (u32, u32) {
         let count = |wanted| self.answers.iter().filter(|(_, is_right)| *is_right == wanted).count();
         [true, false].map(|wanted| u32::try_from(count(wanted)).unwrap_or(u32::MAX)).into()
     }
 
     /// Returns the voting power. It is 1 for an empty record, and never 0.
-    #[must_use]
     pub fn power(&self) -> Ppb {
         let faded = |wanted: bool| {
             self.answers.iter().fold(0_u64, |sum, (_, is_right)| {

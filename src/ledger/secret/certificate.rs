@@ -40,8 +40,6 @@ pub enum KeyCertificateError {
 impl KeyCertificate {
     /// Checks that a quorum of the committee has confirmed the key for this cluster. `committee` must be the committee
     /// of the key's epoch.
-    ///
-    /// # Errors
     /// Fails with the first fault.
     pub fn verify(
         &self,

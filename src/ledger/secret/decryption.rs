@@ -19,7 +19,6 @@ use crate::types::principal::Principal;
 
 impl ProposalRecord {
     /// Returns the certified closing that waits for the decryption of its ballots, if there is one.
-    #[must_use]
     pub fn sealed_by(&self) -> Option<Ordinal> {
         let closed = self.closed.as_ref()?;
         let is_certified = closed.certified_at.is_some();

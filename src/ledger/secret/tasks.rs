@@ -70,15 +70,12 @@ pub struct DealtShares {
 
 impl DealtShares {
     /// Returns the first deal that has no valid share for the seat.
-    #[must_use]
     pub fn wrong_deal(&self, seat: SeatNo, secret: &KeySecret) -> Option<&Deal> {
         let mut deals = self.deals.iter();
         deals.find(|deal| deal.check_share(&self.setup, seat, secret).is_err())
     }
 
     /// Returns the share with which the seat decrypts.
-    ///
-    /// # Errors
     /// Fails if a deal has no valid share for the seat.
     pub fn share(&self, seat: SeatNo, secret: &KeySecret) -> Result<KeyShare, WrongShare> {
         KeyShare::from_deals(&self.setup, &self.deals, seat, secret)
@@ -124,7 +121,6 @@ pub fn seat_tasks(
 
 impl Ledger {
     /// Returns true if the seats may have new tasks after these changes.
-    #[must_use]
     #[expect(clippy::wildcard_enum_match_arm, reason = "it only wakes this node's seat")]
     pub fn gives_seat_tasks(&self, changes: &[Change]) -> bool {
         changes.iter().any(|change| match change.table {

@@ -48,7 +48,6 @@ pub struct BodyRegistration {
 
 impl BodyRegistration {
     /// Returns the claims that the body and the parent's registrar sign.
-    #[must_use]
     pub fn claims(&self, parent: Digest, key: Jwk) -> RegistrationClaims {
         RegistrationClaims {
             aud: parent,

@@ -17,7 +17,6 @@ use crate::tables::transaction::CommandError;
 
 impl SignerRecord {
     /// Returns the address that a seat has published for the signer.
-    #[must_use]
     pub fn address_of(&self, seat: &SeatRecord) -> Option<Address> {
         let kid = seat.public_key.public_key().kid();
         self.addresses.get(&kid).map(|(address, _)| *address)

@@ -34,7 +34,6 @@ pub struct SignerDefinition {
 }
 
 /// Returns the id of a signer. `document` is the digest of the document that has created it.
-#[must_use]
 pub fn signer_id(
     cluster: Digest,
     space: Option<&SpaceId>,
@@ -52,7 +51,6 @@ pub fn signer_id(
 }
 
 /// Returns the id of the built-in signer.
-#[must_use]
 pub fn decisions_signer_id(cluster: Digest) -> Digest {
     Hasher::tagged("aegis/signer/decisions/1").digest(&cluster).finish()
 }

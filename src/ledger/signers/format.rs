@@ -87,13 +87,11 @@ pub struct Decided {
 }
 
 impl Decided {
-    #[must_use]
     pub fn is_approved(&self) -> bool {
         self.statement.outcome == Outcome::Approved && self.has_support
     }
 
     /// Returns the end of the appeal window and of the policy's delay.
-    #[must_use]
     pub fn valid_from(&self) -> LedgerTime {
         let policy = self.terms.as_ref().map(|terms| &terms.policy);
         let delay_s = policy.map_or(0, |policy| policy.implementation_delay_s);

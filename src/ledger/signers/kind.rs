@@ -34,7 +34,6 @@ pub enum SignatureRequest {
 }
 
 impl SignerKind {
-    #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Jwt(_) => "jwt",
@@ -46,7 +45,6 @@ impl SignerKind {
     }
 
     /// Returns true if each seat signs with a key of its own, and not with a share of the signing key.
-    #[must_use]
     pub const fn has_owner_keys(&self) -> bool {
         match self {
             Self::Safe(_) => true,

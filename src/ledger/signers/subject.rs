@@ -38,8 +38,6 @@ pub enum SignerSubject {
 
 impl SignerSubject {
     /// Reads the signer and the subject of a document. Returns `None` if the document names no signer.
-    ///
-    /// # Errors
     /// Fails if the subject is invalid, or was erased.
     pub fn of(document: &Document) -> Result<Option<(NamedSigner, Self)>, Refusal> {
         Self::at(Level::LATEST, document)
@@ -135,8 +133,6 @@ pub struct SignerProposal<'a> {
 
 impl SignerProposal<'_> {
     /// Returns the fields that the signer determines. The caller adds at least `title` and `description`.
-    ///
-    /// # Errors
     /// Fails if too few people can vote.
     pub fn fields(&self) -> Result<BTreeMap<String, Box<RawValue>>, Refusal> {
         let is_approval = self.definition.category.is_none();

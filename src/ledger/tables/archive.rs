@@ -81,14 +81,12 @@ pub struct RowVersion {
 }
 
 impl RowGroup {
-    #[must_use]
     pub fn of_key(table: Table, key: &[u8]) -> Self {
         let bytes = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
         Self { table, prefix: Some(u64::from_be_bytes(bytes)) }
     }
 
     /// Returns a group with all keys in `[from, to)`.
-    #[must_use]
     pub fn of_range(table: Table, from: &[u8], to: Option<&[u8]>) -> Self {
         let start = from.first_chunk::<8>();
         let end = start.and_then(|start| after_prefix(start));
@@ -98,7 +96,6 @@ impl RowGroup {
 }
 
 /// Returns the smallest key after all keys with this prefix, or `None` if there is none.
-#[must_use]
 pub fn after_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
     let mut end = prefix.to_vec();
     while let Some(last) = end.pop() {

@@ -38,7 +38,6 @@ impl BallotForm {
 impl Terms {
     /// Returns the form of the ballots, or `None` if the vote is not secret. `choose` is the limit of choices in the
     /// document. The voting digest covers the terms and the document, so a node cannot show a voter another form.
-    #[must_use]
     pub fn ballot_form(&self, choose: Option<u32>) -> Option<BallotForm> {
         let is_approval = self.method == Method::Approval.as_str();
         let options = self.options.iter().map(|option| option.id.clone());
@@ -48,7 +47,6 @@ impl Terms {
 
 impl FrozenTerms {
     /// Returns the form of the ballots, or `None` if the vote is not secret.
-    #[must_use]
     pub fn ballot_form(&self) -> Option<BallotForm> {
         let key = self.joint_key?;
         let is_approval = self.method == Method::Approval;
@@ -57,7 +55,6 @@ impl FrozenTerms {
     }
 
     /// Returns what the proof of a ballot is bound to, or `None` if the vote is not secret.
-    #[must_use]
     pub fn ballot_context<'a>(
         &self,
         cluster: Digest,

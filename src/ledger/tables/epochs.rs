@@ -30,8 +30,6 @@ use crate::types::ids::{Ordinal, SeatName};
 
 impl CommitteeRecord {
     /// Returns the committee in the form that verifies signatures.
-    ///
-    /// # Errors
     /// Fails if the seats are not a valid committee, which cannot happen with stored records.
     pub fn committee(&self) -> Result<Committee, CommitteeError> {
         let keys = self.seats.iter().map(|seat| *seat.public_key.public_key());
@@ -39,8 +37,6 @@ impl CommitteeRecord {
     }
 
     /// Returns the seats after a change.
-    ///
-    /// # Errors
     /// Fails if the change cannot be applied to these seats.
     pub(crate) fn changed(&self, change: &CommitteeChange, trust: &TrustRoot) -> Result<Vec<SeatRecord>, Refusal> {
         let mut seats = self.seats.clone();
@@ -115,8 +111,6 @@ impl TrustRoot {
 
 impl CommitteeChange {
     /// Parses the content of a configuration change. Returns `None` if it has no field `committee`.
-    ///
-    /// # Errors
     /// Fails if `committee` is not the only field, or not a valid change.
     pub(crate) fn parse(content: &str) -> Result<Option<Self>, Refusal> {
         let members: BTreeMap<String, &RawValue> = read(content).map_err(|error| Refusal::invalid("content", error))?;

@@ -106,8 +106,6 @@ impl Genesis {
     pub const VERSION: u32 = 1;
 
     /// Parses and validates a document.
-    ///
-    /// # Errors
     /// Fails if a cluster of this version cannot begin with the document.
     pub fn parse(bytes: Vec<u8>) -> Result<Self, GenesisError> {
         let document: GenesisDocument = from_slice_strict(&bytes, JsonLimits::default()).map_err(GenesisError::Json)?;
@@ -135,43 +133,36 @@ impl Genesis {
     }
 
     /// The exact bytes, which `GET /genesis` returns.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }
 
     /// The cluster's id: SHA-256 of the exact bytes.
-    #[must_use]
     pub const fn cluster_id(&self) -> Digest {
         self.trust.cluster_id
     }
 
     /// The cluster's display name.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
     /// The key that attests agents.
-    #[must_use]
     pub const fn registrar(&self) -> &aegis_crypto::PublicKey {
         &self.trust.registrar
     }
 
     /// The keys of the administrators.
-    #[must_use]
     pub fn administrators(&self) -> &[aegis_crypto::PublicKey] {
         &self.trust.administrators
     }
 
     /// The committee of epoch 0, if the cluster has one.
-    #[must_use]
     pub const fn committee(&self) -> Option<&Committee> {
         self.committee.as_ref()
     }
 
     /// The seats of epoch 0, in the order of their numbers.
-    #[must_use]
     pub fn seats(&self) -> &[SeatRecord] {
         let committee = self.trust.committee.as_ref();
         committee.map_or(&[], |committee| &committee.seats)

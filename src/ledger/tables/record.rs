@@ -68,16 +68,12 @@ pub trait Record: Serialize + DeserializeOwned {
     const NAME: &'static str;
 
     /// Reads the record with a key.
-    ///
-    /// # Errors
     /// Fails if the disk cannot be read or the record cannot be decoded. The node must stop then.
     fn read(archive: &dyn Archive, key: &[u8]) -> Result<Option<Self>, ArchiveError> {
         archive.get(Self::TABLE, key)?.map(|bytes| Self::decode(&bytes)).transpose()
     }
 
     /// Calls `take` for every record whose key is in `[from, to)`, in the order of the keys.
-    ///
-    /// # Errors
     /// Fails if the disk cannot be read, a record cannot be decoded, or `take` fails.
     fn each(
         archive: &dyn Archive,
@@ -97,8 +93,6 @@ pub trait Record: Serialize + DeserializeOwned {
     }
 
     /// Decodes a value of the table.
-    ///
-    /// # Errors
     /// Fails if the bytes are not a valid encoding.
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         Ok(codec::decode_record(bytes, Self::NAME)?)

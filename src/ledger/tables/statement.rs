@@ -189,14 +189,11 @@ impl Statement {
     }
 
     /// Returns the canonical JSON, which the certificate contains.
-    #[must_use]
     pub fn to_canonical(&self) -> String {
         serde_json::to_string(self).expect("a statement has only fields that JSON can write")
     }
 
     /// Parses a statement.
-    ///
-    /// # Errors
     /// Fails unless the text could be the output of [`Statement::to_canonical`].
     pub fn parse(text: &str) -> Result<Self, StatementError> {
         let too_long = |max| {
@@ -221,7 +218,6 @@ impl Statement {
     }
 
     /// Returns the first field in which a canonical JSON object differs from this statement.
-    #[must_use]
     pub fn differs_from(&self, found: &str) -> Option<Difference> {
         let expected = self.to_canonical();
         if found == expected {
@@ -356,7 +352,6 @@ fn next_committee(
 
 /// Returns the digest of objections. Each consists of a seat and an omitted ballot, and they must be in the order of
 /// the seats.
-#[must_use]
 pub fn objections_digest<'a>(objections: impl IntoIterator<Item = (SeatNo, &'a str)>) -> Digest {
     let tagged = Hasher::tagged("aegis/objections/1");
     objections
@@ -367,7 +362,6 @@ pub fn objections_digest<'a>(objections: impl IntoIterator<Item = (SeatNo, &'a s
 
 /// Returns the digest of a round's evidence, which must be in the order of the agents' keys. `earlier` is the number of
 /// the last ballot before the round.
-#[must_use]
 pub fn evidence_digest(evidence: &[(AgentId, EvidenceRecord)], earlier: u64) -> Digest {
     let tagged = Hasher::tagged("aegis/evidence/1");
     evidence.iter().fold(tagged, |hasher, (agent, piece)| piece.hash(hasher, agent.as_str(), earlier)).finish()

@@ -25,33 +25,27 @@ macro_rules! tables {
             pub const ALL: [Self; [$($id),+].len()] = [$(Self::$table),+];
 
             /// The name in metrics and other output.
-            #[must_use]
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$table => $name,)+ }
             }
 
             /// The first level at which the table has rows.
-            #[must_use]
             pub const fn level(self) -> Level {
                 match self { $(Self::$table => Level::$level,)+ }
             }
 
-            #[must_use]
             pub const fn texts(self) -> Texts {
                 match self { $(Self::$table => Texts::$texts $(($of_texts))?,)+ }
             }
 
-            #[must_use]
             pub const fn answers(self) -> Answers {
                 match self { $(Self::$table => Answers::$answers $(($of_answers))?,)+ }
             }
 
-            #[must_use]
             pub const fn person(self) -> Person {
                 match self { $(Self::$table => Person::$person $(($of_person))?,)+ }
             }
 
-            #[must_use]
             pub const fn restore(self) -> LaterRows {
                 match self { $(Self::$table => LaterRows::$restore $(($of_restore))?,)+ }
             }
@@ -313,23 +307,19 @@ tables! {
 impl Table {
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
     /// records, so older nodes can load snapshots without such records.
-    #[must_use]
     pub const fn is_in_all_versions(self) -> bool {
         self.exists_at(Level::One)
     }
 
-    #[must_use]
     pub const fn exists_at(self, level: Level) -> bool {
         level.reaches(self.level())
     }
 
     /// The byte that identifies the table on disk.
-    #[must_use]
     pub const fn id(self) -> u8 {
         self as u8
     }
 
-    #[must_use]
     pub fn from_id(id: u8) -> Option<Self> {
         Self::ALL.get(usize::from(id)).copied()
     }

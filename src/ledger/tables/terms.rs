@@ -46,7 +46,6 @@ pub struct OptionTerms {
 
 impl Terms {
     /// Returns the voting digest, which every ballot contains. `proposal` is the SHA-256 of the proposal's text.
-    #[must_use]
     pub fn voting_digest(&self, proposal: Digest) -> Digest {
         let options = u64::try_from(self.options.len()).unwrap_or(u64::MAX);
         let hasher = Hasher::tagged("aegis/voting/1")
@@ -73,7 +72,6 @@ impl Terms {
 
 impl FrozenTerms {
     /// Returns the terms in the form that voters can read.
-    #[must_use]
     pub fn terms(&self) -> Terms {
         let options = self.options.iter().map(|option| OptionTerms { id: option.id.to_string(), cost: option.cost });
         Terms {
@@ -92,7 +90,6 @@ impl FrozenTerms {
     }
 
     /// Returns the voting digest of a proposal with these terms. `proposal` is the SHA-256 of the proposal's text.
-    #[must_use]
     pub fn binding(&self, proposal: Digest) -> Digest {
         self.terms().voting_digest(proposal)
     }

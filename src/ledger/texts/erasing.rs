@@ -37,7 +37,6 @@ const ANSWER_PARTS_HALF: u32 = 512;
 
 impl Ledger {
     /// Returns the time at which the next order to erase texts is due. It is in the past while an order is carried out.
-    #[must_use]
     pub fn next_erasure_at(&self) -> Option<LedgerTime> {
         self.erasures.next_order_at()
     }

@@ -15,7 +15,6 @@ use crate::types::level::Level;
 
 impl ErasureRecord {
     /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.
-    #[must_use]
     pub const fn has_taken_effect(&self) -> bool {
         match self.state {
             ErasureState::Done(_) => true,
@@ -62,8 +61,6 @@ fn known(tx: &Transaction<'_>, no: ErasureNo, order: &ErasureRecord) -> Result<O
 impl Ledger {
     /// Returns the lowest level at which `orders` can be restored, and those of them that matter. A deletion does not matter
     /// if the snapshot lacks its subject, or if it was withdrawn and the snapshot's level has no deletions.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn orders_to_restore(
         &self,
@@ -86,8 +83,6 @@ impl Ledger {
     /// Adds those `orders` that were carried out after the snapshot `archive` was made. The next ticks carry them out
     /// again, until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4, and for deletions at
     /// level 7. Returns the changes, and the orders that were added.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn repeat_erasures(
         &mut self,
@@ -118,8 +113,6 @@ impl Ledger {
     /// Adds or updates those `orders` that were given, suspended or withdrawn after the snapshot `archive` was made, and
     /// have not taken effect. Call it after the repeated orders were carried out. Returns the changes, and the orders as
     /// they are stored now.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn restore_pending_erasures(
         &mut self,
@@ -188,7 +181,6 @@ impl Ledger {
     }
 
     /// Returns true if texts have to be erased now, or are being moved so that they can be.
-    #[must_use]
     pub fn has_texts_to_erase(&self) -> bool {
         self.erasures.moved.is_some() || self.erasures.due(self.core.time).is_some()
     }

@@ -57,7 +57,6 @@ impl AuditEntry {
     }
 
     /// Computes the hash of the entry's content. It equals `hash` unless the entry was altered.
-    #[must_use]
     pub fn computed_hash(&self) -> Digest {
         Hasher::tagged("aegis/audit/1")
             .u64(self.seq)
@@ -120,8 +119,6 @@ impl Default for ChainVerifier {
 
 impl ChainVerifier {
     /// Verifies the next entry.
-    ///
-    /// # Errors
     /// Fails if the entry does not follow the last verified one, or if its hash is wrong.
     pub fn push(&mut self, entry: &AuditEntry) -> Result<(), ChainError> {
         if entry.seq != self.next {
@@ -140,13 +137,11 @@ impl ChainVerifier {
     }
 
     /// Number of entries verified so far.
-    #[must_use]
     pub const fn entries(&self) -> u64 {
         self.next
     }
 
     /// Hash of the last verified entry; zero before the first.
-    #[must_use]
     pub const fn head(&self) -> Digest {
         self.head
     }

@@ -41,7 +41,6 @@ impl Choice {
     pub const ALL: [Self; 3] = [Self::For, Self::Against, Self::Abstain];
 
     /// Parses `for`, `against`, `abstain` and the synonyms `approve` and `reject`.
-    #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         match text {
             "for" | "approve" => Some(Self::For),
@@ -52,7 +51,6 @@ impl Choice {
     }
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::For => "for",
@@ -95,7 +93,6 @@ pub struct Ranking {
 
 impl Ranking {
     /// All ranked options, best first.
-    #[must_use]
     pub fn options(&self) -> &[OptionNo] {
         &self.options
     }

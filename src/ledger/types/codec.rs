@@ -15,8 +15,6 @@ pub struct CodecError {
 }
 
 /// Decodes a value that takes up all of `bytes`.
-///
-/// # Errors
 /// Fails if the bytes are not a valid encoding, or continue after the value.
 pub fn decode<T: DeserializeOwned>(bytes: &[u8], what: &'static str) -> Result<T, CodecError> {
     let fail = |reason: String| CodecError { what, len: bytes.len(), reason };

@@ -42,7 +42,6 @@ impl Colour {
     }
 
     /// Returns true if text in this colour is readable on a background.
-    #[must_use]
     #[expect(clippy::arithmetic_side_effects, reason = "luminances are at most `ONE`")]
     pub fn is_readable_on(self, background: Self) -> bool {
         let [one, other] = [self, background].map(|colour| colour.luminance() + ONE / 20);

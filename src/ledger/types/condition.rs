@@ -50,7 +50,6 @@ impl<'de> Deserialize<'de> for Field {
 pub struct Scalar(String);
 
 impl Scalar {
-    #[must_use]
     pub fn as_json(&self) -> &str {
         &self.0
     }

@@ -22,7 +22,6 @@ pub enum TieRule {
 
 impl TieRule {
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::ById => "by_id",
@@ -46,7 +45,6 @@ pub enum Majority {
 
 impl Majority {
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Absolute => "absolute",
@@ -109,13 +107,11 @@ impl Default for CountingSettings {
 }
 
 impl CountingSettings {
-    #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
 
     /// Returns the settings that differ from the defaults, as fields of `metadata.aegis`.
-    #[must_use]
     pub fn to_json(&self) -> Map<String, Value> {
         let fields = self.changed_fields();
         fields.map(|(name, value)| (name.to_owned(), value)).collect()

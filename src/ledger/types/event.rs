@@ -62,7 +62,6 @@ pub struct Event {
 
 impl EventKind {
     /// Returns the proposal that the event is about, if there is one.
-    #[must_use]
     pub const fn proposal(&self) -> Option<ProposalNo> {
         Some(match self {
             Self::ApprovalOverridden { .. }

@@ -94,7 +94,6 @@ macro_rules! names {
             /// The greatest length in bytes.
             pub const BYTES_MAX: usize = 64;
 
-            #[must_use]
             pub fn as_str(&self) -> &str {
                 &self.0
             }
@@ -187,7 +186,6 @@ impl SpaceId {
         Self(hex)
     }
 
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -231,7 +229,6 @@ impl<'de> Deserialize<'de> for SpaceId {
 
 impl AgentId {
     /// Returns the space that the id's prefix names. The space may not exist.
-    #[must_use]
     pub fn space(&self) -> Option<SpaceId> {
         let (space, _) = self.0.split_once('.')?;
         space.parse().ok()
@@ -311,7 +308,6 @@ impl LedgerTime {
     }
 
     /// Milliseconds since `earlier`; 0 if `earlier` is later than this time.
-    #[must_use]
     pub const fn since_ms(self, earlier: Self) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
@@ -321,7 +317,6 @@ impl LedgerTime {
 
     /// RFC 3339 in UTC with milliseconds. Times after the year 9999 are shown as its last millisecond. Implemented
     /// here, not by a library, because replicated refusals contain the text.
-    #[must_use]
     pub fn rfc3339(self) -> String {
         let Self(ms) = self.min(Self::RFC3339_MAX);
         let (seconds, millis) = (ms / 1_000, ms % 1_000);

@@ -16,7 +16,6 @@ pub enum ImageFormat {
 }
 
 impl ImageFormat {
-    #[must_use]
     pub const fn media_type(self) -> &'static str {
         match self {
             Self::Png => "image/png",
@@ -51,8 +50,6 @@ pub enum LogoError {
 
 impl Image {
     /// Reads the image in the file of a logo.
-    ///
-    /// # Errors
     /// Fails if the file cannot be a logo.
     pub fn of_logo(file: &[u8]) -> Result<Self, LogoError> {
         if file.len() > LOGO_BYTES_MAX {

@@ -58,19 +58,16 @@ impl JointKeyId {
 
     /// Returns true if the key signs, and false if it decrypts. A seat stores its secret under the id, so a leader
     /// cannot have it use a key for the other purpose.
-    #[must_use]
     pub const fn is_for_signing(&self) -> bool {
         self.number & Self::FOR_SIGNING != 0
     }
 
     /// The context of the key for [`KeySecret::announce`](aegis_crypto::secret::KeySecret::announce).
-    #[must_use]
     pub fn context(&self) -> Digest {
         self.hash("aegis/joint-key/context/1").finish()
     }
 
     /// The digest that a seat signs to confirm the key record with the digest `record`.
-    #[must_use]
     pub fn confirmation(&self, record: &Digest) -> Digest {
         self.hash("aegis/joint-key/confirmation/1").digest(record).finish()
     }
@@ -97,7 +94,6 @@ impl JointKeyStep {
 
 impl JointKeyMessage {
     /// Creates a message that the seat signs with its key of the epoch.
-    #[must_use]
     pub fn sign(key: &JointKeyId, seat: SeatNo, step: JointKeyStep, signer: &SecretKey) -> Self {
         let signature = signer.sign(step.digest(key, seat).as_bytes());
         Self { key: key.number, seat, step, signature: SeatSignature::new(&signature) }
@@ -115,14 +111,12 @@ impl JointKeyMessage {
 }
 
 impl SeatSignature {
-    #[must_use]
     pub fn new(signature: &[u8; SIGNATURE_LEN]) -> Self {
         let (halves, _) = signature.as_chunks();
         let [first, second] = halves else { unreachable!("a signature has twice 32 bytes") };
         Self([*first, *second])
     }
 
-    #[must_use]
     pub fn to_bytes(&self) -> [u8; SIGNATURE_LEN] {
         let mut bytes = [0; SIGNATURE_LEN];
         let (halves, _) = bytes.as_chunks_mut();

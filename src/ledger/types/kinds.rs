@@ -68,7 +68,6 @@ impl Method {
     ];
 
     /// The method's default threshold. `None` if the method does not compare the power of two sides.
-    #[must_use]
     pub fn own_threshold(self) -> Option<Ratio> {
         match self {
             // Because a tie rejects, a threshold of one half means more than half.
@@ -86,7 +85,6 @@ impl Method {
     }
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::SimpleMajority => "simple_majority",
@@ -103,7 +101,6 @@ impl Method {
         }
     }
 
-    #[must_use]
     pub const fn takes_options(self) -> TakesOptions {
         match self {
             Self::SimpleMajority | Self::SuperMajority | Self::Unanimous | Self::ConfidenceWeighted | Self::KOfN => {
@@ -160,7 +157,6 @@ pub enum PowerSource {
 
 impl PowerSource {
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Equal => "equal",
@@ -190,7 +186,6 @@ impl Category {
     pub const ALL: [Self; 4] = [Self::Standard, Self::Significant, Self::Critical, Self::Emergency];
 
     /// The name in JSON. The category's first policy has the same name.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Standard => "standard",
@@ -201,7 +196,6 @@ impl Category {
     }
 
     /// The name of the policy that a new cluster uses for this category.
-    #[must_use]
     pub fn first_policy(self) -> Name {
         self.as_str().parse().expect("a category's name is valid")
     }
@@ -234,7 +228,6 @@ impl ProposalType {
     ];
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::ConfigurationChange => "configuration_change",
@@ -266,7 +259,6 @@ impl ErasureGround {
     pub const ALL: [Self; 4] = [Self::Request, Self::Unlawful, Self::Mistake, Self::Retention];
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Request => "request",
@@ -296,7 +288,6 @@ impl Role {
     pub const ALL: [Self; 4] = [Self::Reader, Self::Member, Self::Manager, Self::Owner];
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Reader => "reader",
@@ -346,7 +337,6 @@ pub enum Standing {
 
 impl Standing {
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Active => "active",
@@ -358,7 +348,6 @@ impl Standing {
         }
     }
 
-    #[must_use]
     pub const fn may_vote(self) -> bool {
         match self {
             Self::Active | Self::Restricted => true,
@@ -366,7 +355,6 @@ impl Standing {
         }
     }
 
-    #[must_use]
     pub const fn may_propose(self) -> bool {
         match self {
             Self::Active => true,
@@ -375,7 +363,6 @@ impl Standing {
     }
 
     /// Returns true if no decision can make the agent active again.
-    #[must_use]
     pub const fn is_final(self) -> bool {
         match self {
             Self::Removed | Self::Terminated => true,
@@ -420,7 +407,6 @@ impl EvidenceKind {
     ];
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Equivocation => "equivocation",
@@ -435,7 +421,6 @@ impl EvidenceKind {
     }
 
     /// Returns true if this evidence lowers the agent's reputation.
-    #[must_use]
     pub const fn penalises(self) -> bool {
         match self {
             Self::Equivocation | Self::ExtremeConfidence | Self::ThinJustification => true,
@@ -459,7 +444,6 @@ impl EvidenceKind {
     }
 
     /// Returns true if this evidence is only shown to people and has no automatic effect.
-    #[must_use]
     pub const fn is_for_review(self) -> bool {
         match self {
             Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep => true,
@@ -512,7 +496,6 @@ impl Outcome {
     ];
 
     /// The status of a proposal whose current round has this outcome.
-    #[must_use]
     pub const fn status(self) -> Status {
         match self {
             Self::Approved => Status::Approved,
@@ -528,7 +511,6 @@ impl Outcome {
     }
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Contested => "contested",

@@ -36,7 +36,6 @@ macro_rules! levels {
             pub const ALL: [Self; [$($number),+].len()] = [$(Self::$level),+];
 
             /// The number that users and other nodes see.
-            #[must_use]
             pub const fn number(self) -> u32 {
                 match self { $(Self::$level => $number,)+ }
             }
@@ -303,25 +302,21 @@ impl Level {
     pub const OFFERED: Self = Self::Nine;
 
     /// Returns the level with this number. Returns `None` if this version does not know it.
-    #[must_use]
     pub fn from_number(number: u32) -> Option<Self> {
         Self::ALL.into_iter().find(|level| level.number() == number)
     }
 
     /// Returns the highest known level that a cluster has reached which reports this number.
-    #[must_use]
     pub fn reported(number: u32) -> Self {
         Self::ALL.into_iter().rfind(|level| level.number() <= number).unwrap_or_default()
     }
 
     /// Returns the level that has introduced a difference, as in `Level::first(Level::has_meetings)`.
-    #[must_use]
     pub fn first(has_difference: fn(Self) -> bool) -> Self {
         Self::ALL.into_iter().find(|level| has_difference(*level)).expect("the newest level has every difference")
     }
 
     /// Returns true if this level has everything of the level that a command, a table or a text needs.
-    #[must_use]
     pub const fn reaches(self, needed: Self) -> bool {
         self.number() >= needed.number()
     }

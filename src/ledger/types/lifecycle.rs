@@ -64,7 +64,6 @@ impl Status {
     ];
 
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Draft => "draft",
@@ -87,7 +86,6 @@ impl Status {
     }
 
     /// Returns true until voting has closed or the proposal was cancelled.
-    #[must_use]
     pub const fn is_active(self) -> bool {
         match self {
             Self::Draft | Self::Review | Self::Voting => true,
@@ -108,13 +106,11 @@ impl Status {
     }
 
     /// Returns true if [`TRANSITIONS`] has a transition from this status to `to`.
-    #[must_use]
     pub fn leads_to(self, to: Self) -> bool {
         TRANSITIONS.iter().any(|step| (step.from, step.to) == (self, to))
     }
 
     /// Returns true if the proposal has reached its end. Only a repetition of the vote can still change the status.
-    #[must_use]
     pub fn is_final(self) -> bool {
         let mut steps = TRANSITIONS.iter().filter(|step| step.from == self);
         steps.all(|step| matches!(step.cause, Cause::Contested | Cause::NextRound | Cause::HeldAnew | Cause::Doubt))
@@ -170,7 +166,6 @@ pub enum Cause {
 
 impl Cause {
     /// A description for people, which the documentation shows.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Review => "the draft is opened for comments (`review`)",
@@ -264,7 +259,6 @@ pub const TRANSITIONS: &[Transition] = &[
 ];
 
 /// [`TRANSITIONS`] as the Markdown table in the documentation.
-#[must_use]
 pub fn to_markdown() -> String {
     let mut text = "| from | to | when |\n| --- | --- | --- |\n".to_owned();
     for step in TRANSITIONS {

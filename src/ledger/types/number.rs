@@ -48,7 +48,6 @@ impl Ppb {
     pub const ONE: Self = Self(1_000_000_000);
 
     /// Returns `part / whole`, truncated to nine decimals; 0 if `whole` is 0.
-    #[must_use]
     pub fn fraction(part: u128, whole: u128) -> Self {
         let scaled = part.saturating_mul(u128::from(Self::ONE.0));
         Self(scaled.checked_div(whole).and_then(|ppb| u64::try_from(ppb).ok()).unwrap_or(0))
@@ -63,21 +62,17 @@ impl Ppb {
     }
 
     /// Returns the square root of an integer, truncated to nine decimals.
-    #[must_use]
     pub fn sqrt_of(whole: u32) -> Self {
         let scaled = u128::from(whole).saturating_mul(1_000_000_000_000_000_000);
         Self(u64::try_from(scaled.isqrt()).unwrap_or(u64::MAX))
     }
 
     /// Converts an integer.
-    #[must_use]
     pub const fn whole(units: u32) -> Self {
         Self((units as u64).saturating_mul(Self::ONE.0))
     }
 
     /// Parses a number from 0 to 1.
-    ///
-    /// # Errors
     /// Fails unless the text is a plain decimal of at most 1, with at most nine decimals.
     pub fn unit(text: &str) -> Result<Self, NumberError> {
         let ppb: Self = text.parse()?;
@@ -86,8 +81,6 @@ impl Ppb {
 
     /// Parses a number from 0 to 1 that a program computed. It can have an exponent and any number of decimals, and is
     /// rounded half up to nine decimals.
-    ///
-    /// # Errors
     /// Fails if the text is not a decimal, or the rounded number is greater than 1.
     pub fn rounded(text: &str) -> Result<Self, NumberError> {
         let not_decimal = || NumberError::NotDecimal { text: shorten(text) };
@@ -170,8 +163,6 @@ impl Ratio {
     pub const HALF: Self = Self::per_mille(500);
 
     /// Returns `numerator / denominator`.
-    ///
-    /// # Errors
     /// Fails if the denominator is 0 or the ratio is greater than 1.
     pub fn new(numerator: u64, denominator: u64) -> Result<Self, NumberError> {
         if denominator == 0 || numerator > denominator {
@@ -181,7 +172,6 @@ impl Ratio {
     }
 
     /// Converts thousandths. Used for constants.
-    #[must_use]
     pub const fn per_mille(thousandths: u16) -> Self {
         assert!(thousandths <= 1_000, "a ratio is at most one");
         Self::reduced(thousandths as u64, 1_000)
@@ -201,26 +191,22 @@ impl Ratio {
     }
 
     /// Whether `part` is more than half of `whole`.
-    #[must_use]
     pub fn is_majority(part: u128, whole: u128) -> bool {
         part > whole.saturating_sub(part)
     }
 
     /// Returns true if the ratio is greater than one half.
-    #[must_use]
     pub const fn exceeds_half(self) -> bool {
         self.numerator > self.denominator.saturating_sub(self.numerator)
     }
 
     /// Returns true if the denominator is at most 10^9, so its product with any voting power fits in 128 bits.
-    #[must_use]
     pub const fn is_short(self) -> bool {
         self.denominator <= Ppb::ONE.0
     }
 
     /// Returns true if `part / whole >= self`, computed exactly. The products fit in 128 bits if `part` and `whole` are
     /// below 2^64. Larger operands saturate.
-    #[must_use]
     pub fn is_reached_by(self, part: u128, whole: u128) -> bool {
         part.saturating_mul(u128::from(self.denominator)) >= whole.saturating_mul(u128::from(self.numerator))
     }
@@ -231,7 +217,6 @@ impl Ratio {
     }
 
     /// Returns `self * whole`, rounded up.
-    #[must_use]
     pub fn ceil_of(self, whole: u64) -> u64 {
         u64::try_from(self.ceil_of_power(whole.into())).unwrap_or(u64::MAX)
     }
@@ -243,7 +228,6 @@ impl Ratio {
     }
 
     /// The ratio as a decimal, truncated to nine decimals.
-    #[must_use]
     pub fn ppb(self) -> Ppb {
         Ppb::fraction(u128::from(self.numerator), u128::from(self.denominator))
     }

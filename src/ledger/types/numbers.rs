@@ -19,7 +19,6 @@ pub(crate) const fn position(number: u64) -> u64 {
 }
 
 /// The position of a ballot in its round, from 1. Ballots with numbers up to `earlier` belong to earlier rounds.
-#[must_use]
 pub const fn position_in_round(number: u64, earlier: u64) -> u64 {
     position(number).saturating_sub(position(earlier))
 }

@@ -41,8 +41,6 @@ impl Principal {
     pub const RESERVED: [&'static str; 4] = [SYSTEM, ADMINISTRATOR, VOTERS, REGISTRAR];
 
     /// Returns the principal with this name.
-    ///
-    /// # Errors
     /// Fails if the name is neither reserved nor the id of an agent.
     pub fn named(name: &str) -> Result<Self, IdError> {
         Ok(match name {

@@ -9,13 +9,11 @@ const PREFIX: &str = "salt:";
 const SALT_CHARS: usize = 32;
 
 /// Puts a salt before a text. The bytes must be random.
-#[must_use]
 pub fn salted(text: &str, salt: [u8; SALT_CHARS / 2]) -> String {
     format!("{PREFIX}{:032x}\n{text}", u128::from_be_bytes(salt))
 }
 
 /// Returns a text without its salt, if it has one.
-#[must_use]
 pub fn without_salt(text: &str) -> &str {
     // Branches on random digits would be mispredicted, and a search reads millions of them.
     let is_digit = |byte: u8| byte.is_ascii_digit() | (b'a'..=b'f').contains(&byte);

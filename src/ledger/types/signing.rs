@@ -19,7 +19,6 @@ pub struct SignatureId {
 
 impl SignatureId {
     /// Identifies the signature by the signer that a proposal names.
-    #[must_use]
     pub const fn of(proposal: ProposalNo) -> Self {
         Self { proposal, is_built_in: false }
     }
@@ -69,7 +68,6 @@ pub struct AddressClaim {
 
 impl SigningStep {
     /// Signs the step with the seat's key.
-    #[must_use]
     pub fn sign(self, seat_key: &SecretKey) -> SigningMessage {
         let signature = SeatSignature::new(&seat_key.sign(self.digest().as_bytes()));
         SigningMessage::Step(self, signature)
@@ -81,20 +79,17 @@ impl SigningStep {
 }
 
 impl AddressClaim {
-    #[must_use]
     pub fn challenge(signer: &Digest, seat_key: &PublicKey) -> Digest {
         Hasher::tagged("aegis/signer/address-proof/1").digest(signer).bytes(&seat_key.to_bytes()).finish()
     }
 
     /// Signs the claim with the seat's key. `signer` is the signer's id.
-    #[must_use]
     pub fn sign(self, signer: &Digest, address: Address, seat_key: &SecretKey) -> SigningMessage {
         let signature = seat_key.sign(Self::digest(signer, address).as_bytes());
         SigningMessage::Address(self, SeatSignature::new(&signature))
     }
 
     /// Returns the digest that the seat signs. With this signature, clients verify an address without trusting a node.
-    #[must_use]
     pub fn digest(signer: &Digest, address: Address) -> Digest {
         digest("aegis/signer/address/1", &(signer, address))
     }

@@ -38,7 +38,6 @@ const FIRST_LEVELS: [Level; TALLY_VERSION_MAX as usize] = {
     [One, Two, Five, Six, Six, Seven, Seven, Seven, Seven, Seven, Eight, Eight, Eight]
 };
 
-#[must_use]
 pub const fn is_secret_tally_version(version: u32) -> bool {
     matches!(
         unsafeguarded(version),
@@ -60,7 +59,6 @@ pub(crate) const fn released_tally_version(version: u32) -> u32 {
 }
 
 /// Returns true if a result with this version must be counted with the safeguards.
-#[must_use]
 pub const fn is_safeguarded_tally_version(version: u32) -> bool {
     matches!(version.checked_sub(SAFEGUARDED_TALLY_VERSIONS), Some(2..=TALLY_VERSION_MAX))
 }
@@ -70,7 +68,6 @@ const fn unsafeguarded(version: u32) -> u32 {
 }
 
 /// Returns the version of the counting rules with which a round has opened whose result has this version.
-#[must_use]
 pub fn opening_tally_version(version: u32) -> u32 {
     let (mut pairs, version) = (DEPARTURE_TALLY_VERSIONS.into_iter(), unsafeguarded(version));
     let pair = pairs.find(|(_, changed)| *changed == version);
@@ -87,7 +84,6 @@ pub(crate) fn tally_version_with_departures(version: u32) -> Option<u32> {
 impl Level {
     /// Returns the version of the counting rules for votes that open at this level. It stays 2 for all votes that
     /// released verifiers can count.
-    #[must_use]
     pub const fn tally_version(self) -> u32 {
         if self.has_second_tally_version() { 2 } else { 1 }
     }
@@ -109,7 +105,6 @@ impl Level {
     }
 
     /// Returns the first level with this version of the counting rules, or the newest level if the version is unknown.
-    #[must_use]
     pub fn of_tally(version: u32) -> Self {
         let mut levels = (1..).zip(FIRST_LEVELS);
         levels.find(|(known, _)| *known == version).map_or(Self::LATEST, |(_, level)| level)

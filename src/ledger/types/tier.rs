@@ -44,7 +44,6 @@ pub struct RequiredTier {
 
 impl RequiredTier {
     /// Combines the tiers of one proposal in several sets into one that asks for as much as any of them.
-    #[must_use]
     pub fn strictest(all: &[Self]) -> Option<Self> {
         let demands = |it: &&Self| (it.tier.category, it.tier.need, it.tier.absent);
         let mut strictest = all.iter().max_by_key(demands)?.clone();

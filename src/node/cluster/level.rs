@@ -68,7 +68,6 @@ impl Levels {
     }
 
     /// Describes the level for operators.
-    #[must_use]
     pub(crate) fn standing(&self) -> LevelStanding {
         let current = self.current();
         let next = self.after(current);
@@ -144,7 +143,6 @@ impl Levels {
     }
 
     /// Whether the cluster has not reached yet the level at which it is founded.
-    #[must_use]
     pub(crate) fn is_being_founded(&self) -> bool {
         self.founding_level().is_some()
     }

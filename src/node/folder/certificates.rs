@@ -140,7 +140,6 @@ pub struct Authorities {
 impl Authorities {
     /// Returns the authorities that a node has dropped, or `None` if it trusts none of them. Those before the first that it
     /// trusts are new to it.
-    #[must_use]
     pub fn dropped_by(&self, trusted: &[Digest]) -> Option<Vec<Digest>> {
         let first = self.all.iter().position(|it| trusted.contains(it))?;
         Some(self.all[first..].iter().copied().filter(|it| !trusted.contains(it)).collect())

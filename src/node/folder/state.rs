@@ -120,7 +120,6 @@ impl FolderState {
     }
 
     /// Returns the key with which the machine would sign in a committee of these seats.
-    #[must_use]
     pub fn key_among(&self, seats: &[SeatRecord]) -> Option<Jwk> {
         let seated = self.seat_keys().find(|key| seats.iter().any(|seat| seat.public_key == *key));
         seated.or(self.seat_keys().next())
@@ -131,7 +130,6 @@ impl FolderState {
     }
 
     /// Returns the newest data of a cluster.
-    #[must_use]
     pub fn newest(&self, cluster: Digest) -> Option<&StoredData> {
         let data = self.data.iter().filter(|it| it.position.cluster_id == cluster);
         data.max_by_key(|it| it.position.index)

@@ -34,7 +34,6 @@ pub enum BackupPart {
 impl BackupPart {
     const ALL: [Self; 5] = [Self::Drafts, Self::Snapshot, Self::DeletedDrafts, Self::ErasedTexts, Self::Settings];
 
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Drafts => "the drafts",

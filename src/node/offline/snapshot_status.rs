@@ -61,7 +61,6 @@ pub struct DataPosition {
 }
 
 /// Returns `None` unless a file begins like a snapshot or a backup.
-#[must_use]
 pub fn position_of(file: &Path) -> Option<DataPosition> {
     let (cluster_id, incarnation, index) = match BackupReader::new(File::open(file).ok()?) {
         Ok((_, head)) => (head.cluster_id, head.incarnation, head.index),
@@ -75,7 +74,6 @@ pub fn position_of(file: &Path) -> Option<DataPosition> {
 }
 
 /// Returns true if these are the first bytes of a snapshot or a backup.
-#[must_use]
 pub fn starts_like_backup(bytes: &[u8]) -> bool {
     bytes.starts_with(b"AEGISNAP") || bytes.starts_with(MAGIC)
 }

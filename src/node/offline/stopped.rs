@@ -60,7 +60,6 @@ impl StoredData {
     }
 
     /// The index that the data reaches with its log.
-    #[must_use]
     pub fn last_index(&self) -> u64 {
         self.log_end.as_ref().map_or(self.position.index, |end| end.index)
     }
@@ -84,7 +83,6 @@ pub(crate) fn count_missing_writes(dir: &Path, genesis: &Genesis, tables: &dyn A
 }
 
 /// Returns the name under which a restore or a replacement has moved this data aside, such as `replaced-1`.
-#[must_use]
 pub fn aside_name(dir: &Path) -> Option<&str> {
     let mut names = dir.iter().rev().take(2).filter_map(|name| name.to_str());
     names.find(|name| ["replaced-", "abandoned-"].iter().any(|prefix| name.starts_with(prefix)))
@@ -135,7 +133,6 @@ fn read<T>(dir: &Path, work: impl FnOnce(&StoreView, &Applied, u64) -> Result<T>
 }
 
 /// Returns the data folder, whether the operator has named it or the node's folder around it.
-#[must_use]
 pub fn store_folder(path: &Path) -> PathBuf {
     // A configuration that cannot be read only means that the folder is taken for the data folder itself.
     let configured = Config::load_file(&path.join("node.toml")).map(|config| config.storage.dir);

@@ -212,7 +212,6 @@ pub struct ReplicaStatus {
 impl Replica {
     /// Creates a replica that continues from the messages that its safety module has signed. Also returns the first
     /// outputs.
-    #[must_use]
     pub fn start(
         settings: PbftSettings,
         committee: Arc<Committee>,
@@ -386,7 +385,6 @@ impl Replica {
         self.act(ReplicaEffect::Note(note));
     }
 
-    #[must_use]
     pub fn status(&self) -> ReplicaStatus {
         ReplicaStatus {
             view: self.view,

@@ -13,7 +13,6 @@ const DOUBLINGS_MAX: u32 = 3;
 
 impl Replica {
     /// Time at which [`Input::Wake`](super::Input::Wake) is due. Any earlier input can change this time.
-    #[must_use]
     pub fn wake_at(&self) -> Option<MonotonicTime> {
         let waiting = self.slots.values().filter_map(|slot| slot.deadline);
         let beginning = match &self.mode {

@@ -16,7 +16,6 @@ pub struct PeerAddress {
 }
 
 impl PeerAddress {
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.text
     }

@@ -72,7 +72,6 @@ impl std::fmt::Display for CallMessage {
 
 impl PeerError {
     /// Returns true if the peer certainly did not carry the request out, so the caller can safely repeat any request.
-    #[must_use]
     pub fn is_without_effect(&self) -> bool {
         match self {
             Self::UnknownPeer { .. }
@@ -87,7 +86,6 @@ impl PeerError {
     }
 
     /// The kind of failure, for metrics.
-    #[must_use]
     pub fn kind(&self) -> FailureKind {
         match self {
             Self::UnknownPeer { .. } => FailureKind::Connect,
@@ -157,7 +155,6 @@ pub enum LinkError {
 
 impl LinkError {
     /// The kind of failure, for metrics.
-    #[must_use]
     pub fn kind(&self) -> FailureKind {
         match self {
             Self::Resolve { .. } | Self::Connect { .. } => FailureKind::Connect,

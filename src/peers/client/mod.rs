@@ -73,7 +73,6 @@ impl Peers {
     ///
     /// # Panics
     /// Outside a tokio runtime. The current runtime drives the connections.
-    #[must_use]
     pub fn new(endpoint: Arc<Endpoint>) -> Self {
         Self::with_second_addresses(endpoint, BTreeMap::new())
     }
@@ -84,7 +83,6 @@ impl Peers {
     ///
     /// # Panics
     /// Outside a tokio runtime.
-    #[must_use]
     pub fn with_second_addresses(endpoint: Arc<Endpoint>, second_addresses: BTreeMap<NodeId, PeerAddress>) -> Self {
         Self {
             pool: Arc::new(Pool { endpoint, second_addresses, runtime: Handle::current(), peers: RwLock::default() }),
@@ -127,13 +125,11 @@ impl Peers {
     }
 
     /// The second addresses, also of nodes that are not peers.
-    #[must_use]
     pub fn second_addresses(&self) -> &BTreeMap<NodeId, PeerAddress> {
         &self.pool.second_addresses
     }
 
     /// The peers that have an address.
-    #[must_use]
     pub fn nodes(&self) -> Vec<NodeId> {
         self.pool.read().keys().copied().collect()
     }
@@ -178,7 +174,6 @@ impl Peers {
     }
 
     /// Returns the state of the connections to `node`, or `None` if the node has no address.
-    #[must_use]
     pub fn status(&self, node: NodeId) -> Option<PeerStatus> {
         let peers = self.pool.read();
         let entry = peers.get(&node)?;
@@ -223,7 +218,6 @@ impl Peers {
     }
 
     /// The round trip to `node`; zero without a connection.
-    #[must_use]
     pub fn round_trip(&self, node: NodeId) -> Duration {
         self.status(node).and_then(|status| status.control.round_trip).unwrap_or_default()
     }

@@ -94,7 +94,6 @@ impl PeerServer {
     }
 
     /// The address at which the server listens.
-    #[must_use]
     pub fn local_address(&self) -> SocketAddr {
         self.local_address
     }

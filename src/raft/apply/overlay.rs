@@ -29,7 +29,6 @@ impl PendingChanges {
     }
 
     /// The changes to write, one for each key, ordered by table and key.
-    #[must_use]
     pub fn into_changes(self) -> Vec<Change> {
         let rows = |(table, rows): (Table, PendingRows)| {
             rows.into_iter().map(move |(key, value)| Change { table, key, value })

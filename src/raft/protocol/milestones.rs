@@ -52,7 +52,6 @@ pub struct LostWrites {
 }
 
 impl LostWrites {
-    #[must_use]
     pub fn includes_seat(&self, key: &[u8; 32]) -> bool {
         self.seats.contains(key)
     }

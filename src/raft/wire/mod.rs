@@ -83,7 +83,6 @@ pub const METHODS: [PeerMethod; 14] = [
 ];
 
 /// Returns all methods that a node serves to its peers.
-#[must_use]
 pub fn methods() -> Methods {
     Methods::new(METHODS).expect("the paths of the methods differ")
 }

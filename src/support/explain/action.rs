@@ -53,9 +53,7 @@ pub enum ShownValue {
 }
 
 /// Parses an object, and keeps the digits of its numbers for this module.
-///
-/// # Errors
-/// The text is no JSON object.
+/// Fails if the text is no JSON object.
 pub fn parse_fields(json: &str) -> serde_json::Result<Map<String, Value>> {
     serde_json::from_str(&digits::wrap(json, digits::is_rewritten))
 }
@@ -70,12 +68,10 @@ fn shell_words<'v>(items: impl IntoIterator<Item = &'v Value>) -> Option<String>
 }
 
 /// Writes the program and its arguments as for a shell. Returns `None` if the action is not a command.
-#[must_use]
 pub fn command_line(action: &Map<String, Value>) -> Option<String> {
     shell_words([action.get("program")?].into_iter().chain(action.get("arguments")?.as_array()?))
 }
 
-#[must_use]
 pub fn shown_fields(action: &Map<String, Value>) -> Vec<ShownField> {
     let is_command = command_line(action).is_some();
     let known = COMMAND.iter().filter(|_| is_command).filter_map(|(name, label)| {
@@ -166,7 +162,6 @@ fn escaped(text: &str) -> String {
 
 /// Unicode's property `Default_Ignorable_Code_Point`.
 #[rustfmt::skip]
-#[must_use]
 pub const fn is_invisible(char: char) -> bool {
     matches!(char,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}' | '\u{180b}'..='\u{180f}'
@@ -215,7 +210,6 @@ pub(crate) fn for_terminal(action: &Map<String, Value>) -> String {
 }
 
 /// Returns a field's name, in quotes if it could be mistaken for a name with a value.
-#[must_use]
 pub fn named(name: &str) -> String {
     let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+~%=".contains(char);
     match !name.is_empty() && name.chars().all(is_plain) {
@@ -225,7 +219,6 @@ pub fn named(name: &str) -> String {
 }
 
 /// Quotes an item of a list as for a shell. This shows where each item begins and ends.
-#[must_use]
 pub fn word(item: &Value) -> String {
     let Value::String(item) = item else {
         return item.to_string();

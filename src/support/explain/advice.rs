@@ -35,14 +35,12 @@ pub struct AdviceLine {
 }
 
 impl AdviceLine {
-    #[must_use]
     pub fn new(topic: &'static str, text: impl ToText) -> Self {
         Self { topic, text: text.to_text() }
     }
 }
 
 /// Returns what was found. It is empty for most proposals of a new space.
-#[must_use]
 pub fn findings(advice: &Advice) -> Vec<AdviceLine> {
     let name: NameOf<'_> = &AgentId::to_string;
     let mut lines = Vec::new();
@@ -65,7 +63,6 @@ pub fn findings(advice: &Advice) -> Vec<AdviceLine> {
 }
 
 /// Returns the forecasts that can be shown, and who has not voted yet.
-#[must_use]
 pub fn forecasts(advice: &Advice, name: NameOf<'_>) -> Vec<AdviceLine> {
     let turnout = advice.turnout.as_ref();
     let forecast = turnout.and_then(|it| Some(turnout_forecast(it, it.forecast?)));
@@ -77,7 +74,6 @@ pub fn forecasts(advice: &Advice, name: NameOf<'_>) -> Vec<AdviceLine> {
 }
 
 /// Returns the findings, the turnout so far, and the reason for each forecast that is not shown.
-#[must_use]
 pub fn findings_and_gaps(advice: &Advice) -> Vec<AdviceLine> {
     let mut lines = findings(advice);
     if let Some(turnout) = &advice.turnout {
@@ -99,7 +95,6 @@ pub fn findings_and_gaps(advice: &Advice) -> Vec<AdviceLine> {
 }
 
 /// Formats lines for a terminal. A wrapped line is indented further, so no part of a quotation can look like a new line.
-#[must_use]
 pub fn in_columns(lines: &[AdviceLine]) -> String {
     let hanging = TOPIC_WIDTH + 2;
     let (mut text, mut last) = (String::new(), "");
@@ -113,7 +108,6 @@ pub fn in_columns(lines: &[AdviceLine]) -> String {
 }
 
 /// Names the request with which this one was compared.
-#[must_use]
 pub fn changes_heading(changed: &RequestChanges, name: NameOf<'_>) -> Text {
     let (since, by) = (changed.since.to_string(), names(&changed.approved_by, name));
     match (changed.changes.is_empty(), changed.same.known()) {
@@ -126,7 +120,6 @@ pub fn changes_heading(changed: &RequestChanges, name: NameOf<'_>) -> Text {
     }
 }
 
-#[must_use]
 pub fn change_sentences(changed: &RequestChanges) -> Vec<Text> {
     let omitted = (changed.omitted > 0).then(|| t!("advice-further-changes-not-listed", omitted = changed.omitted));
     changed.changes.iter().map(change).chain(omitted).collect()
@@ -185,13 +178,11 @@ fn cut(text: &str) -> String {
 }
 
 /// Quotes the beginning of somebody's text as a JSON string.
-#[must_use]
 pub fn quoted(text: &str) -> String {
     plain(&Value::from(cut(text)).to_string())
 }
 
 /// Says a warning. The answer has most of its evidence only in an English sentence, which follows the translation.
-#[must_use]
 pub fn warning_text(warning: &AdviceWarning) -> Text {
     let evidence = Text::untranslated(&warning.text);
     let Some(kind) = warning.kind.known() else {
@@ -220,7 +211,6 @@ pub fn warning_text(warning: &AdviceWarning) -> Text {
 }
 
 /// Says what became of a precedent, like `approved, failed: "exit code 1"`.
-#[must_use]
 pub fn fate(precedent: &Precedent) -> Text {
     let status = precedent.status.known();
     let is_carried_out = matches!(status, Some(Status::Executed | Status::Monitoring | Status::Closed));
@@ -322,7 +312,6 @@ fn withheld(why: &Extensible<NoForecast>) -> &'static str {
 }
 
 /// Says how well each kind of forecast has done in a space.
-#[must_use]
 pub fn quality_sentences(quality: &ForecastQuality) -> Vec<Text> {
     let sentence = |(kind, score): (Text, ForecastScore)| {
         let [brier, baseline] = [score.brier, score.baseline_brier].map(Text::number);

@@ -153,7 +153,6 @@ pub(crate) fn requested_action(fields: &Map<String, Value>) -> String {
 }
 
 /// Formats what a signer would sign, or how it would change.
-#[must_use]
 pub fn signer_subject(subject: &SubjectWords) -> String {
     let mut text = format!("{}:\n", subject.heading);
     let facts = Vec::from_iter(subject.facts.iter().map(|(name, value)| (name.to_string(), value.to_string())));

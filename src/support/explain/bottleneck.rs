@@ -7,7 +7,6 @@ const BUSY: f64 = 0.75;
 
 /// Compares readings of all nodes from before and after a measurement, and names the busiest part. Returns a sentence
 /// without a full stop, or `None` if the nodes are too old to report their load.
-#[must_use]
 pub fn bottleneck(before: &[NodeReading], after: &[NodeReading], elapsed_s: f64) -> Option<String> {
     let mut parts = Vec::new();
     for after in after {

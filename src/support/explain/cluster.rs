@@ -34,7 +34,6 @@ pub(crate) struct Unreliable {
 }
 
 /// Summarises the answer of one node. `problems` is the number of things that are known to need attention.
-#[must_use]
 pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth {
     health_without(status, &Unreliable::default(), problems)
 }

@@ -4,7 +4,6 @@ use aegis_answers::cluster::TablesComparison;
 use aegis_answers::node::Alarm;
 
 /// Names nodes, like `nodes 1, 2 and 4`.
-#[must_use]
 pub fn named_nodes(ids: &[u64]) -> String {
     let ids: Vec<_> = ids.iter().map(u64::to_string).collect();
     match ids.split_last() {
@@ -15,7 +14,6 @@ pub fn named_nodes(ids: &[u64]) -> String {
 }
 
 /// Returns the alarm that says which nodes agree, or `None` if no two nodes differ.
-#[must_use]
 pub fn tables_differ(comparison: &TablesComparison) -> Option<Alarm> {
     let groups = comparison.groups();
     let (largest, others) = groups.split_first().filter(|_| groups.len() > 1)?;

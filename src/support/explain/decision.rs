@@ -29,7 +29,6 @@ pub struct Row {
 
 impl Explanation {
     /// Explains a statement alone. It contains only digests of the texts.
-    #[must_use]
     pub fn of_statement(statement: &Statement) -> Self {
         let mut explanation =
             Self::titled(format!("{} is {}: {}", statement.proposal, statement.outcome.as_str(), closing(statement)));
@@ -56,7 +55,6 @@ impl Explanation {
 
     /// Explains a statement with its document and its full result. For an approval, the explanation also lists the
     /// answers.
-    #[must_use]
     pub fn of_decision(statement: &Statement, texts: &DecisionTexts, approvers: Option<&Approvers>) -> Self {
         let mut explanation = Self::titled(texts.title());
         explanation.put("decision", decision(statement, texts));
@@ -155,7 +153,6 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
 }
 
 /// Names an outcome. If there was no decision, also says why.
-#[must_use]
 pub fn outcome_text(outcome: Outcome) -> Text {
     match outcome {
         Outcome::Approved | Outcome::Rejected | Outcome::Cancelled => status_name(&outcome.status().into()),
@@ -170,7 +167,6 @@ pub fn outcome_text(outcome: Outcome) -> Text {
 }
 
 /// Describes what a certificate proves without the ballots.
-#[must_use]
 pub fn certificate_proves(decision: &Decision) -> String {
     let seats = decision.committee.committee.seats();
     format!(

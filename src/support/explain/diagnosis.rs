@@ -132,7 +132,6 @@ impl Finding {
 
 impl Examination<'_> {
     /// Finds what needs attention, the most urgent things first.
-    #[must_use]
     pub fn diagnose(&self) -> Diagnosis {
         // The nodes date everything by their own clocks.
         let ahead = clock::nodes_ahead(self);

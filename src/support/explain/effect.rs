@@ -39,7 +39,6 @@ pub enum DocumentEffect {
 
 impl DocumentEffect {
     /// `present` is the definition that the document names, if it changes a signer.
-    #[must_use]
     pub fn of(text: &str, present: Option<&SignerDefinition>) -> Self {
         let known = Document::read(text).ok().and_then(|document| Self::of_document(&document, present));
         known.unwrap_or_else(|| Self::Unknown(text.to_owned()))
@@ -79,13 +78,11 @@ impl DocumentEffect {
 
     /// Returns true if an approval lets something happen without another step of people, so that a person should confirm a vote
     /// for it.
-    #[must_use]
     pub const fn needs_consent(&self) -> bool {
         !matches!(self, Self::Outside { .. })
     }
 
     /// Says in one sentence how the cluster changes, or that it does not although it seems so.
-    #[must_use]
     pub fn remark(&self) -> Option<Text> {
         match self {
             Self::Change { remark, .. } => Some(remark.clone()),
@@ -96,14 +93,12 @@ impl DocumentEffect {
     }
 
     /// Warns if a document only looks like a change of the cluster.
-    #[must_use]
     pub fn warning(text: &str) -> Option<Text> {
         let effect = Self::of(text, None);
         effect.remark().filter(|_| matches!(effect, Self::Outside { .. }))
     }
 
     /// Like [`Self::warning`], from a node's answer.
-    #[must_use]
     pub fn warning_of(proposal: &Proposal) -> Option<Text> {
         let document = json!({
             "title": proposal.title, "description": "", "type": proposal.r#type, "action": proposal.action,
@@ -113,7 +108,6 @@ impl DocumentEffect {
     }
 
     /// Formats the effect for a terminal. The text is empty if the document says no more than its title and description.
-    #[must_use]
     pub fn text(&self) -> String {
         let remark = self.remark().map(|remark| format!("{remark}\n")).unwrap_or_default();
         match self {

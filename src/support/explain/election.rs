@@ -47,7 +47,6 @@ impl ElectionOutcome {
     }
 
     /// Returns `None` until voting has ended and its answers are shown, and if no option is elected or tied.
-    #[must_use]
     pub fn of(proposal: &Proposal) -> Option<Self> {
         Self::with_names(proposal, str::to_owned)
     }
@@ -69,20 +68,17 @@ impl ElectionOutcome {
     }
 
     /// Whether a tie has left seats empty.
-    #[must_use]
     pub const fn is_undecided(&self) -> bool {
         !self.tied.is_empty() && self.favoured.is_empty()
     }
 
     /// The number of seats for which options are tied.
-    #[must_use]
     pub const fn tied_seats(&self) -> usize {
         let clear = self.elected.len() - self.favoured.len();
         self.seats.saturating_sub(clear)
     }
 
     /// The outcome in a few words, and the sentences that say the rest.
-    #[must_use]
     pub fn headline(&self) -> (Text, Vec<Text>) {
         let (filled, seats) = (self.elected.len(), self.seats);
         let words = match (seats, self.tied.is_empty()) {
@@ -100,7 +96,6 @@ impl ElectionOutcome {
     }
 
     /// The whole outcome.
-    #[must_use]
     pub fn sentences(&self) -> Vec<Text> {
         let elected = match (self.seats, name_list(&self.elected)) {
             _ if self.elected.is_empty() => None,
@@ -111,7 +106,6 @@ impl ElectionOutcome {
     }
 
     /// The outcome as named values.
-    #[must_use]
     pub fn rows(&self) -> Vec<(&'static str, String)> {
         let name = if self.seats == 1 { "winner" } else { "elected" };
         let elected = (!self.elected.is_empty()).then(|| (name, joined(&self.elected)));
@@ -121,7 +115,6 @@ impl ElectionOutcome {
     }
 
     /// Explains a tie, or why seats stay empty.
-    #[must_use]
     pub fn remark(&self) -> Option<Text> {
         if self.tied.is_empty() {
             let seats = self.seats.saturating_sub(self.elected.len());
@@ -147,7 +140,6 @@ impl ElectionOutcome {
 }
 
 /// Tells voters what a tie between options will mean. Returns `None` for other votes.
-#[must_use]
 pub fn tie_rule(proposal: &Proposal) -> Option<Text> {
     if proposal.options().is_empty() || proposal.method == Method::Budget {
         return None;

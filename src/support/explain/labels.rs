@@ -18,13 +18,11 @@ struct LabelledOption {
 }
 
 impl OptionLabels {
-    #[must_use]
     pub fn of(proposal: &ProposalCore) -> Self {
         Self::new(proposal.options(), &proposal.content)
     }
 
     /// Reads the text of a document. One that cannot be read has no labels.
-    #[must_use]
     pub fn of_document(document: &[u8]) -> Self {
         #[derive(Deserialize)]
         struct Offer {
@@ -62,20 +60,17 @@ impl OptionLabels {
     }
 
     /// Whether the options have labels beside their ids.
-    #[must_use]
     pub fn has_labels(&self) -> bool {
         self.0.iter().any(|option| option.label.is_some())
     }
 
     /// The label of an option as the author wrote it.
-    #[must_use]
     pub fn label(&self, id: &str) -> Option<&str> {
         self.option(id)?.label.as_deref()
     }
 
     /// The name under which an option is shown: its label, or else its id. Ballots and results contain only ids, so a
     /// misleading label is followed by its id.
-    #[must_use]
     pub fn name(&self, id: &str) -> String {
         match self.option(id).map(|it| (&it.label, it.is_misleading)) {
             Some((Some(label), false)) => label.clone(),
@@ -96,7 +91,6 @@ impl OptionLabels {
 
     /// Finds the id of the option that somebody has typed: by its id, or by the name under which it is shown, in any
     /// case. Returns `None` unless exactly one option fits.
-    #[must_use]
     pub fn find(&self, typed: &str) -> Option<&str> {
         if let Some(option) = self.option(typed.trim()) {
             return Some(&option.id);

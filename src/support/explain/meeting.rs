@@ -8,7 +8,6 @@ use crate::labels::OptionLabels;
 use crate::requirement::share_text;
 
 /// Describes the rules in one sentence each.
-#[must_use]
 pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
     let notice = match rules.notice_days {
         0 => t!("meeting-meeting-can-called"),
@@ -39,7 +38,6 @@ pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
 }
 
 /// Labels the title of an amendment, which is often that of its motion.
-#[must_use]
 pub fn labelled_title(title: &str, motion: Option<ProposalNo>) -> Text {
     match motion {
         Some(_) => t!("meeting-amendment-title", title),
@@ -47,25 +45,21 @@ pub fn labelled_title(title: &str, motion: Option<ProposalNo>) -> Text {
     }
 }
 
-#[must_use]
 pub fn title_of(proposal: &ProposalCore) -> Text {
     labelled_title(&proposal.title, proposal.amended_motion())
 }
 
 /// Returns `None` unless the copy of an election has new candidates.
-#[must_use]
 pub fn added_candidates(original: &OptionLabels, copy: &OptionLabels) -> Option<Text> {
     let is_new = |id: &&str| *id != NONE_OPTION && original.ids().all(|it| original.name(it) != copy.name(id));
     let names = copy.names(copy.ids().filter(is_new));
     (!names.is_empty()).then(|| t!("meeting-added-candidates", names = Text::series(names)))
 }
 
-#[must_use]
 pub fn secret_proxies() -> Text {
     t!("meeting-secret-vote-proxies")
 }
 
-#[must_use]
 pub fn attendance(vote: &MeetingVote) -> Text {
     match (vote.present, vote.represented) {
         (present, 0) => t!("meeting-member-members-present", present),

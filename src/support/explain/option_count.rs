@@ -85,9 +85,7 @@ impl Figure {
 
 impl OptionCount {
     /// Reads the count of a vote. Returns `None` if the vote has no options.
-    ///
-    /// # Errors
-    /// The count has a form that this version does not know.
+    /// Fails if the count has a form that this version does not know.
     pub fn of(results: &ProposalResults) -> serde_json::Result<Option<Self>> {
         let result = results.full_result.as_ref();
         let mut count = result.map(|result| Self::read(result.get())).transpose()?;
@@ -100,9 +98,7 @@ impl OptionCount {
     }
 
     /// Reads the count from the text of a full result.
-    ///
-    /// # Errors
-    /// The count has a form that this version does not know.
+    /// Fails if the count has a form that this version does not know.
     pub fn read(result: &str) -> serde_json::Result<Self> {
         fn read<T: DeserializeOwned>(text: &str) -> serde_json::Result<T> {
             serde_json::from_str(text)
@@ -135,7 +131,6 @@ impl OptionCount {
     }
 
     /// Explains the count. `names` are the names of the options, by index.
-    #[must_use]
     pub fn sheet<'n>(&self, names: impl Into<OptionNames<'n>>) -> CountSheet {
         let options = names.into();
         let (table, notes) = match self {
@@ -155,7 +150,6 @@ impl OptionCount {
 
     /// Returns the option that leads. Returns `None` if no ballot names an option, for a budget, for several seats, and
     /// in a tie that decides nothing.
-    #[must_use]
     pub fn winner(&self) -> Option<OptionNo> {
         match self {
             Self::Totals(totals) => totals.winner(),
@@ -166,7 +160,6 @@ impl OptionCount {
     }
 
     /// Returns the leading option and the reason, in English. Together they form a sentence.
-    #[must_use]
     pub fn leader<'n>(&self, names: impl Into<OptionNames<'n>>) -> (String, String) {
         let (who, sentence) = self.lead(names.into());
         let (who, sentence) = (who.to_string(), sentence.to_string());
@@ -304,7 +297,6 @@ impl OptionNames<'_> {
 }
 
 /// Formats power as a number of votes, without unnecessary decimals.
-#[must_use]
 pub fn votes(ppb: u128) -> String {
     let (whole, rest) = (ppb / VOTE_PPB, ppb % VOTE_PPB);
     let decimals = format!(".{rest:09}");
@@ -312,7 +304,6 @@ pub fn votes(ppb: u128) -> String {
 }
 
 /// Like [`votes`], for a message.
-#[must_use]
 pub fn vote_count(ppb: u128) -> Text {
     Text::number(votes(ppb))
 }
@@ -349,7 +340,6 @@ fn totals_table(totals: &[Weight], names: OptionNames<'_>) -> FigureTable {
 
 /// The options of a run-off: those of the last round with the strongest first, and then the eliminated ones, the last
 /// one first.
-#[must_use]
 pub fn runoff_order(runoff: &Runoff) -> Vec<OptionNo> {
     let Some(last) = runoff.rounds.last() else {
         return Vec::new();

@@ -7,13 +7,11 @@ use aegis_ledger::Ppb;
 pub(crate) const TRUNCATION_PPB: u64 = 100;
 
 /// Writes a share from 0 to 1 as a percentage, rounded to one decimal.
-#[must_use]
 pub fn percent(share: Ppb) -> Text {
     rounded(share, 1)
 }
 
 /// Like [`percent`], but with more decimals if the share would otherwise look equal to the threshold.
-#[must_use]
 pub fn percent_beside(share: Ppb, threshold: Ppb) -> Text {
     let differs = share.0.abs_diff(threshold.0) >= TRUNCATION_PPB;
     let is_clear = |decimals: &u32| rounded(share, *decimals) != rounded(threshold, *decimals);

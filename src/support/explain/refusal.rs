@@ -22,14 +22,12 @@ pub struct ProblemReason {
 }
 
 impl ProblemReason {
-    #[must_use]
     pub fn of_problem(problem: &ProblemDocument) -> Option<Self> {
         Some(Self { reason: problem.reason.clone()?, arguments: problem.arguments.clone() })
     }
 }
 
 /// Says a refusal in a sentence. English readers get `detail`, and so do all others if the reason has no message.
-#[must_use]
 pub fn refusal_sentence(detail: &str, reason: Option<&ProblemReason>) -> Text {
     let english = sentence(detail);
     match reason.and_then(ProblemReason::text) {

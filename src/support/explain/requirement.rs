@@ -31,14 +31,12 @@ pub(crate) fn share_text(comparison: ShareComparison, share: Ratio) -> Text {
 }
 
 /// Names the share that a policy's own method needs.
-#[must_use]
 pub fn share_of_policy(policy: &Policy) -> Text {
     let requirement = policy.requirement(policy.method, policy.threshold, None);
     share_text(requirement.comparison, requirement.share)
 }
 
 /// Says when a proposal passes.
-#[must_use]
 pub fn passes_if(requirement: Requirement) -> Text {
     let share = share_text(requirement.comparison, requirement.share);
     let main = match requirement.of {

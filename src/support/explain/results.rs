@@ -19,7 +19,6 @@ use crate::secret::{ignored_delegations, repeated_round};
 use crate::standing::absent_text;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
-#[must_use]
 pub fn why_left_out(kind: &Extensible<EvidenceKind>) -> Text {
     match kind.known() {
         Some(EvidenceKind::Equivocation) => t!("result-signed-two-ballots"),
@@ -45,7 +44,6 @@ pub struct DecidingShares {
 
 impl DecidingShares {
     /// Returns `None` if no ballot decides, or if those present are not counted yet.
-    #[must_use]
     pub fn of(results: &ProposalResults) -> Option<Self> {
         let base = requirement(results).map(|it| it.of);
         if base == Some(ShareBase::Present) {
@@ -97,13 +95,11 @@ fn requirement(results: &ProposalResults) -> Option<Requirement> {
 }
 
 /// Says how many of the counted votes are `for`, and how many are needed. Returns `None` if there are no such figures.
-#[must_use]
 pub fn support(results: &ProposalResults) -> Option<Text> {
     support_with(results, true)
 }
 
 /// Like [`support`], but mentions abstentions only if there are some.
-#[must_use]
 pub fn brief_support(results: &ProposalResults) -> Option<Text> {
     support_with(results, results.results.breakdown.abstain > 0)
 }
@@ -158,7 +154,6 @@ fn needed_at_turnout(results: &ProposalResults, requirement: Requirement) -> Opt
 }
 
 /// Says why the outcome is not the one that the votes alone give, if it is not.
-#[must_use]
 pub fn overruled(results: &ProposalResults) -> Option<Text> {
     let outcome = results.outcome.as_ref().and_then(Extensible::known);
     match (results.lacking_support, results.requirement_met, outcome) {
@@ -170,7 +165,6 @@ pub fn overruled(results: &ProposalResults) -> Option<Text> {
 }
 
 /// Says by which rules a vote is decided.
-#[must_use]
 pub fn rules_of_results(results: &ProposalResults) -> Vec<Text> {
     let counting = results.counting.as_ref();
     match &results.rule {
@@ -184,7 +178,6 @@ pub fn rules_of_results(results: &ProposalResults) -> Vec<Text> {
 }
 
 /// Like [`turnout`], and says whether the author chose the electors.
-#[must_use]
 pub fn quorum(results: &ProposalResults) -> String {
     match (results.author_chose_electors, results.electorate_size) {
         (false, _) => turnout(results).to_string(),
@@ -194,7 +187,6 @@ pub fn quorum(results: &ProposalResults) -> String {
 }
 
 /// Says how many voted, whether that is a quorum, and whether the abstentions made the difference.
-#[must_use]
 pub fn turnout(results: &ProposalResults) -> Text {
     let count = &results.results;
     let (voted, needed, abstained) = (count.total_votes, count.quorum_required, count.breakdown.abstain);
@@ -225,7 +217,6 @@ pub fn turnout(results: &ProposalResults) -> Text {
 }
 
 /// Says what the quorum of an open vote means for the removal of an elector who has not voted.
-#[must_use]
 pub fn quorum_after_removal(results: &ProposalResults) -> Text {
     let (needed, electors) = (results.results.quorum_required, results.electorate_size);
     match needed < electors {
@@ -235,7 +226,6 @@ pub fn quorum_after_removal(results: &ProposalResults) -> Text {
 }
 
 /// Says what a tie between `for` and `against` means for the outcome.
-#[must_use]
 pub fn tie(results: &ProposalResults, outcome: Option<Outcome>) -> Option<String> {
     let rule = match is_tie_approved(results, outcome)? {
         true => "approves under this policy",
@@ -245,7 +235,6 @@ pub fn tie(results: &ProposalResults, outcome: Option<Outcome>) -> Option<String
 }
 
 /// Returns `None` unless a tie between `for` and `against` has decided a vote.
-#[must_use]
 pub fn is_tie_approved(results: &ProposalResults, outcome: Option<Outcome>) -> Option<bool> {
     let shares = results.results.weighted_results;
     let is_tie = results.full_result.is_none() && shares.r#for == shares.against && results.results.breakdown.r#for > 0;
@@ -257,7 +246,6 @@ pub fn is_tie_approved(results: &ProposalResults, outcome: Option<Outcome>) -> O
 }
 
 /// Says how long the votes on a proposal with this status stay hidden.
-#[must_use]
 pub fn hidden(status: &Extensible<Status>) -> Text {
     match status.known() {
         Some(Status::Voting) => t!("result-hidden-until-voting-ended"),
@@ -267,7 +255,6 @@ pub fn hidden(status: &Extensible<Status>) -> Text {
 }
 
 /// Tells voters that their earlier ballots do not count. Returns `None` in the first round, and once voting has ended.
-#[must_use]
 pub fn later_round(proposal: &Proposal) -> Option<Text> {
     let (secret, round) = (proposal.state.secret_round.as_ref(), proposal.state.round);
     secret
@@ -276,7 +263,6 @@ pub fn later_round(proposal: &Proposal) -> Option<Text> {
 }
 
 /// Says why the options that lead in a count have won nothing. Returns `None` if the count decides, or may still decide.
-#[must_use]
 pub fn void_count(results: &ProposalResults) -> Option<Text> {
     match results.results.status.known()? {
         _ if results.lacking_support.is_some() => Some(t!("result-count-lacks-supporters")),
@@ -288,7 +274,6 @@ pub fn void_count(results: &ProposalResults) -> Option<Text> {
 }
 
 /// Says why a result has no numbers of votes. Returns `None` if it has them.
-#[must_use]
 pub fn withheld(results: &ProposalResults) -> Option<Text> {
     let status = &results.results.status;
     if results.hidden {
@@ -299,14 +284,12 @@ pub fn withheld(results: &ProposalResults) -> Option<Text> {
 }
 
 /// Says how many ballots are signed with keys that somebody else added during the vote, if there are any.
-#[must_use]
 pub fn given_keys(results: &ProposalResults) -> Option<Text> {
     let GivenKeyCounts { ballots, replacing } = results.given_keys?;
     Some(t!("result-ballots-key-somebody", ballots, replacing))
 }
 
 /// Says how the members of a body have voted, like "9 for, 31 against, of 52 members".
-#[must_use]
 pub fn body_count(body: &BodyDecision, labels: &OptionLabels) -> Text {
     let votes = body.votes.iter().map(|MemberVotes { choice, members }| match Choice::parse(choice) {
         Some(Choice::Abstain) => t!("result-abstained", members),

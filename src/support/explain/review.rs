@@ -7,7 +7,6 @@ use aegis_language::{Text, t};
 use crate::time::{duration, local};
 
 /// Says when the report on a decision is due. Returns `None` if none is planned, or if it is no longer needed.
-#[must_use]
 pub fn report_due(proposal: &Proposal) -> Option<String> {
     let after_s = proposal.review().after_s;
     let after_s = after_s.filter(|_| proposal.plans_report())?;
@@ -18,7 +17,6 @@ pub fn report_due(proposal: &Proposal) -> Option<String> {
 }
 
 /// Returns the sentences that a reader needs to interpret the numbers of reports.
-#[must_use]
 pub fn outcome_remarks(outcomes: &DecisionOutcomes) -> Vec<Text> {
     let all = &outcomes.all;
     let mut remarks = vec![match all.carried_out {

@@ -9,7 +9,6 @@ use crate::requirement::passes_if;
 use crate::standing;
 
 /// Says how a proposal is decided. Before voting opens, only the author's settings are known.
-#[must_use]
 pub fn rules_of(proposal: &Proposal) -> Vec<Text> {
     let (state, counting) = (&proposal.state, proposal.state.counting.as_ref());
     match &state.rule {
@@ -26,7 +25,6 @@ pub fn rules_of(proposal: &Proposal) -> Vec<Text> {
 }
 
 /// Says in a few sentences how a vote is decided, in all of its rounds.
-#[must_use]
 pub fn rules(rule: &VoteRule, counting: Option<&Counting>) -> Vec<Text> {
     let requirement = rule.requirement.as_ref().map(|it| it.known());
     let (Some(method), None | Some(Some(_))) = (rule.method.known(), requirement) else {
@@ -88,7 +86,6 @@ fn support_rules(support: NeededSupport, has_options: bool) -> impl Iterator<Ite
 }
 
 /// Says why a proposal has failed although its votes would have been enough.
-#[must_use]
 pub fn lacking_support(LackingSupport { supporters, opponents, needed }: LackingSupport, is_rejected: bool) -> Text {
     match is_rejected {
         true => t!("result-supporters-outnumbered", supporters, opponents),

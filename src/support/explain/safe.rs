@@ -72,7 +72,6 @@ fn call_facts(outer: &PlainCall) -> Facts {
 }
 
 /// Says why nobody could ever get back what a call sends, if that is so.
-#[must_use]
 pub fn loss(call: &PlainCall) -> Option<Text> {
     let recipient = token_call(&call.data, TRANSFER).map(|(to, _)| to);
     if (call.to == Address::ZERO && call.value_wei > 0) || recipient == Some(Address::ZERO) {
@@ -112,7 +111,6 @@ pub(crate) fn wallet(wallet: Wallet) -> Text {
 }
 
 /// Writes an amount in ether, exactly and without trailing zeros.
-#[must_use]
 pub fn ether(wei: u128) -> String {
     let text = format!("{}.{:018}", wei / WEI_PER_ETHER, wei % WEI_PER_ETHER);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()

@@ -4,7 +4,6 @@ use aegis_answers::proposals::{SecretRound, SecretRoundStage};
 use aegis_language::{Text, t};
 
 /// Says why the round takes no ballots. Returns `None` while it is open.
-#[must_use]
 pub fn closed_round(round: &SecretRound) -> Option<Text> {
     match round.stage {
         SecretRoundStage::Open => None,
@@ -14,7 +13,6 @@ pub fn closed_round(round: &SecretRound) -> Option<Text> {
 }
 
 /// Says why everybody has to vote again. Returns `None` in the first round.
-#[must_use]
 pub fn repeated_round(round: &SecretRound) -> Option<Text> {
     let why = match round.repeated.as_deref()? {
         "restore" => t!("secret-cluster-restored-from-backup"),
@@ -27,7 +25,6 @@ pub fn repeated_round(round: &SecretRound) -> Option<Text> {
 }
 
 /// Warns that the result depends on fewer seats than usual. Returns `None` if every seat has a share of the key.
-#[must_use]
 pub fn missing_shares(round: &SecretRound) -> Option<String> {
     let seats = round.without_share.join(", ");
     (!seats.is_empty()).then(|| {
@@ -39,7 +36,6 @@ pub fn missing_shares(round: &SecretRound) -> Option<String> {
 }
 
 /// Says how many delegations do not count in a secret vote.
-#[must_use]
 pub fn ignored_delegations(count: u64) -> Text {
     t!("secret-delegation-does-delegations", count)
 }

@@ -6,7 +6,6 @@ use aegis_language::{Text, ToText, t};
 pub type Facts = Vec<(Text, Text)>;
 
 /// Formats an error message as a sentence, with a capital letter and a full stop.
-#[must_use]
 pub fn sentence(text: &str) -> String {
     let text = capitalised(text);
     match text.ends_with(['.', '!', '?']) {
@@ -16,7 +15,6 @@ pub fn sentence(text: &str) -> String {
 }
 
 /// Begins a text with a capital letter.
-#[must_use]
 pub fn capitalised(text: &str) -> String {
     let mut chars = text.chars();
     let first = chars.next().into_iter().flat_map(char::to_uppercase);
@@ -24,7 +22,6 @@ pub fn capitalised(text: &str) -> String {
 }
 
 /// What stands between names in a list: a comma, or a semicolon if a name has a comma of its own.
-#[must_use]
 pub fn separator<T: AsRef<str>>(names: &[T]) -> &'static str {
     match names.iter().any(|name| name.as_ref().contains(',')) {
         true => "; ",
@@ -33,7 +30,6 @@ pub fn separator<T: AsRef<str>>(names: &[T]) -> &'static str {
 }
 
 /// Joins names, like `ann, ben and cem`. If there are several and one has a comma, all are put in quotes.
-#[must_use]
 pub fn name_list<T: ToText>(names: &[T]) -> Text {
     let names = Vec::from_iter(names.iter().map(T::to_text));
     let needs_quotes = names.len() > 1 && has_comma(&names);
@@ -44,7 +40,6 @@ pub fn name_list<T: ToText>(names: &[T]) -> Text {
 }
 
 /// Joins names with the [`separator`] that they need.
-#[must_use]
 pub fn name_series(names: &[Text]) -> Text {
     match has_comma(names) {
         true => Text::joined(names, "; "),
@@ -57,7 +52,6 @@ fn has_comma(names: &[Text]) -> bool {
 }
 
 /// Like [`name_list`], in English.
-#[must_use]
 pub fn joined<T: AsRef<str>>(names: &[T]) -> String {
     name_list(&Vec::from_iter(names.iter().map(T::as_ref))).to_string()
 }

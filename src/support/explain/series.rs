@@ -7,7 +7,6 @@ use aegis_ledger::{Interval, Status};
 use crate::time::local;
 
 /// Says which vote of a series a proposal is, and how the series continues. Returns `None` if the vote does not recur.
-#[must_use]
 pub fn series_text(proposal: &Proposal) -> Option<Text> {
     let is_waiting = proposal.status == Status::Draft || proposal.status == Status::Review;
     let state = &proposal.state;

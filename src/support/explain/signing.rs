@@ -28,21 +28,18 @@ pub struct SubjectWords {
 
 impl SubjectWords {
     /// Returns `None` if the approval is not about a signer, or about one of a kind that this version does not know.
-    #[must_use]
     pub fn of_approval(approval: &ApprovalDetails, present: Option<&SignerDefinition>) -> Option<Self> {
         let subject = serde_json::from_str(approval.action.get()).ok()?;
         Self::new(approval.signer.as_ref()?, &subject, present)
     }
 
     /// Like [`Self::of_approval`], for a decision.
-    #[must_use]
     pub fn of_decision(proposal: &Proposal, present: Option<&SignerDefinition>) -> Option<Self> {
         let subject = serde_json::from_str(proposal.content.get()).ok()?;
         Self::new(&signer_of(proposal)?, &subject, present)
     }
 
     /// A new definition is compared with `present`, which must be the one that the document names.
-    #[must_use]
     pub fn new(signer: &Name, subject: &SignerSubject, present: Option<&SignerDefinition>) -> Option<Self> {
         let (heading, facts) = match subject {
             SignerSubject::DefineSigner(new) => (
@@ -66,13 +63,11 @@ impl SubjectWords {
 }
 
 /// Returns the signer that the field `metadata` of a document names.
-#[must_use]
 pub fn signer_in(metadata: &Value) -> Option<Name> {
     Name::deserialize(metadata.pointer("/aegis/signer/name")?).ok()
 }
 
 /// Says who decides, as in `2 of 3 people, by approval`.
-#[must_use]
 pub fn deciders(definition: &SignerDefinition) -> Text {
     let (need, people) = (definition.need, definition.people.len());
     match definition.category.map(category_name) {
@@ -82,13 +77,11 @@ pub fn deciders(definition: &SignerDefinition) -> Text {
 }
 
 /// The name of the fact that lists the ids of a signer's people.
-#[must_use]
 pub fn people_label() -> Text {
     t!("signer-label-people")
 }
 
 /// Returns the signer that a proposal is about.
-#[must_use]
 pub fn signer_of(proposal: &Proposal) -> Option<Name> {
     signer_in(&serde_json::from_str(proposal.metadata.as_ref()?.get()).ok()?)
 }
@@ -114,7 +107,6 @@ fn changed_facts(present: &SignerDefinition, new: &SignerDefinition) -> Facts {
 }
 
 /// Returns the proposal with the definition that a document replaces, if it changes a signer.
-#[must_use]
 pub fn replaced_definition(document: &Document) -> Option<ProposalNo> {
     match SignerSubject::of(document).ok()?? {
         (named, SignerSubject::DefineSigner(_)) => named.definition,
@@ -123,7 +115,6 @@ pub fn replaced_definition(document: &Document) -> Option<ProposalNo> {
 }
 
 /// Returns the name and the definition in a document that creates or changes a signer.
-#[must_use]
 pub fn definition_in(document: &Document) -> Option<(NamedSigner, SignerDefinition)> {
     match SignerSubject::of(document).ok()?? {
         (named, SignerSubject::DefineSigner(definition)) => Some((named, definition)),
@@ -131,7 +122,6 @@ pub fn definition_in(document: &Document) -> Option<(NamedSigner, SignerDefiniti
     }
 }
 
-#[must_use]
 pub fn definition_facts(definition: &SignerDefinition) -> Facts {
     let longest =
         |seconds: u32| (t!("signer-label-valid-for"), t!("signer-at-most", period = duration(seconds.into())));

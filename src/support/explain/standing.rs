@@ -10,7 +10,6 @@ use jiff::{SignedDuration, Timestamp};
 use crate::time::{duration, left, local};
 
 /// Says what the settings `absent` and `hold_s` mean, in a sentence for each one that a vote has.
-#[must_use]
 pub fn rules(counting: Option<&Counting>) -> Vec<Text> {
     let hold = counting.and_then(|counting| counting.hold_s).map(|hold_s| {
         let hold = duration(hold_s);
@@ -22,7 +21,6 @@ pub fn rules(counting: Option<&Counting>) -> Vec<Text> {
 }
 
 /// Warns that a standing vote can end before its deadline.
-#[must_use]
 pub fn early_end(proposal: &Proposal) -> Option<Text> {
     let hold = duration(proposal.state.counting.as_ref()?.hold_s?);
     Some(t!("standing-voting-ends-earlier", hold))
@@ -57,7 +55,6 @@ pub struct HoldProgress {
 
 impl HoldProgress {
     /// Returns `None` unless the proposal is a standing vote that takes ballots.
-    #[must_use]
     pub fn of(proposal: &Proposal, now: Timestamp) -> Option<Self> {
         let state = &proposal.state;
         let hold_s = state.counting.as_ref()?.hold_s.filter(|_| proposal.takes_ballots())?;
@@ -77,7 +74,6 @@ impl HoldProgress {
     }
 
     /// Writes the progress for a terminal.
-    #[must_use]
     pub fn in_local_time(&self) -> String {
         match self.passing_since {
             Some(since) => format!("Passing since {}. {}", local(since), self.outlook),

@@ -51,7 +51,6 @@ pub fn split_sum<'t>(line: &'t str, named: &str) -> Option<(&'t str, TypedSum<'t
 }
 
 /// Splits an option of a budget into its name and its cost, as the form for proposals does.
-#[must_use]
 pub fn split_cost(line: &str) -> Option<(&str, u64)> {
     split_sum(line, "").map(|(name, sum)| (name, sum.amount))
 }
@@ -74,7 +73,6 @@ fn digit(char: char) -> Option<u32> {
 }
 
 /// Replaces the digits, the decimal point and the percent sign that other keyboards type.
-#[must_use]
 pub fn with_latin_digits(typed: &str) -> String {
     let latin = |char| match char {
         '٫' => Some('.'),

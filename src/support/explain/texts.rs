@@ -203,9 +203,7 @@ impl fmt::Display for Number {
 
 impl DecisionTexts {
     /// Reads both texts. Their digests must be verified already.
-    ///
-    /// # Errors
-    /// This version of the program cannot read the document or the result. A newer version may.
+    /// Fails if this version of the program cannot read the document or the result. A newer version may.
     pub fn read(document: &str, result: &str) -> Result<Self, JsonError> {
         let texts: ResultTexts = from_slice_strict(result.as_bytes(), LIMITS)?;
         let labels = OptionLabels::of_document(document.as_bytes());
@@ -230,9 +228,7 @@ impl DecisionTexts {
     }
 
     /// Reads the texts of a bundle.
-    ///
-    /// # Errors
-    /// As for [`Self::read`].
+    /// Fails like [`Self::read`].
     pub fn of_bundle(proven: &ProvenBundle) -> Result<Self, JsonError> {
         let texts = Self::read(proven.document(), proven.result().as_canonical())?;
         let Some(record) = Document::parse(proven.document()).ok().map(|it| proven.view(&it).record) else {
@@ -259,7 +255,6 @@ impl DecisionTexts {
     }
 
     /// Returns true if the author has named or filtered the electors, and no approval rule determines them.
-    #[must_use]
     pub const fn has_chosen_electors(&self) -> bool {
         self.document.electorate.is_some() && self.rule.is_none()
     }

@@ -9,7 +9,6 @@ use crate::standing::absent_rule;
 use crate::words::category_name;
 
 /// Says which tier a proposal is in, and what follows from that. `policy` is that of the tier's category, if it is known.
-#[must_use]
 pub fn tier_text(required: &RequiredTier, policy: Option<&Policy>) -> Text {
     let (tier, earlier) = (required.tier, required.earlier);
     let reason = match required.amount {

@@ -18,14 +18,12 @@ fn in_zone(time: Timestamp, zone: &TimeZone) -> String {
 }
 
 /// Writes a day with digits, in the order of the language.
-#[must_use]
 pub fn numeric_day(date: Date) -> Text {
     let [day, month] = ["%d", "%m"].map(|format| Text::number(date.strftime(format)));
     t!("time-numeric-day", year = i32::from(date.year()), month, day)
 }
 
 /// Writes a time with digits, and names its zone. It needs no names of days and months.
-#[must_use]
 pub fn numeric(time: &Zoned) -> Text {
     let clock = time.strftime("%H:%M %Z").to_string();
     t!("time-numeric", day = numeric_day(time.date()), clock)
@@ -45,7 +43,6 @@ pub fn left(deadline: Timestamp, now: Timestamp) -> Text {
 }
 
 /// Writes a duration in the largest unit that fits it exactly.
-#[must_use]
 pub fn duration(seconds: u64) -> Text {
     let count = |unit_s| seconds.is_multiple_of(unit_s).then_some(seconds / unit_s);
     match [86_400, 3_600, 60].map(count) {

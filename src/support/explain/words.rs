@@ -5,7 +5,6 @@ use aegis_language::{Text, t};
 use aegis_ledger::{Category, Status};
 
 /// Names a category, as an adjective.
-#[must_use]
 pub fn category_name(category: Category) -> Text {
     match category {
         Category::Standard => t!("category-standard"),
@@ -16,13 +15,11 @@ pub fn category_name(category: Category) -> Text {
 }
 
 /// Tells people who propose or vote what a secret vote relies on.
-#[must_use]
 pub fn secret_warning() -> Text {
     t!("secret-warning")
 }
 
 /// Names a status in lower case, as operators know it.
-#[must_use]
 pub fn status_name(status: &Extensible<Status>) -> Text {
     let Some(known) = status.known() else {
         return Text::untranslated(plain(&status.to_string()).replace('_', " "));

@@ -18,9 +18,7 @@ const WORDS_MAX: usize = 300;
 
 /// An HTTP client for servers that are not nodes. It follows no redirects, and connects to loopback addresses directly,
 /// even if the environment names a proxy.
-///
-/// # Errors
-/// The system has no root certificates.
+/// Fails if the system has no root certificates.
 pub fn client_of_others(url: &Url, timeout: Duration) -> reqwest::Result<Client> {
     client_trusting(url, timeout, None)
 }

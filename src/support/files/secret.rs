@@ -195,9 +195,7 @@ pub fn read_key(path: &Path) -> Result<SecretKey, SecretError> {
 }
 
 /// Creates a durable file that only its owner may read. Nothing is overwritten.
-///
-/// # Errors
-/// If it exists already or cannot be written.
+/// Fails if it exists already or cannot be written.
 pub fn create(path: &Path, secret: &str) -> Result<(), SecretError> {
     write_new(path, secret.as_bytes(), FILE_MODE)
 }
@@ -258,9 +256,7 @@ fn write_new(path: &Path, bytes: &[u8], mode: u32) -> Result<(), SecretError> {
 }
 
 /// Creates a folder that only its owner may enter.
-///
-/// # Errors
-/// If it exists already or cannot be created.
+/// Fails if it exists already or cannot be created.
 pub fn create_folder(path: &Path) -> Result<(), SecretError> {
     let made = DirBuilder::new().mode(FOLDER_MODE).create(path);
     made.and_then(|()| sync_parent(path)).map_err(|source| creation(path, source))

@@ -35,30 +35,25 @@ impl Language {
     }
 
     /// Returns the tag of BCP 47, like `de`.
-    #[must_use]
     pub fn tag(self) -> &'static str {
         SOURCES.get(self.0).map_or(pseudo::TAG, |(tag, _)| tag)
     }
 
     /// Returns the name of the language in its own words.
-    #[must_use]
     pub fn name(self) -> String {
         self.setting("language-name")
     }
 
     /// Returns `ltr` or `rtl`.
-    #[must_use]
     pub fn direction(self) -> String {
         self.setting("language-direction")
     }
 
-    #[must_use]
     pub fn is_model_translated(self) -> bool {
         self.source().trim_start_matches('\u{feff}').starts_with(MODEL_MARK)
     }
 
     /// Returns the messages with these ids as a JSON object, for `scripts/messages.js`. Other ids are left out.
-    #[must_use]
     pub fn script_messages<'i>(self, ids: impl IntoIterator<Item = &'i str>) -> String {
         let pattern = |id| {
             let words = |words: &str| match self {

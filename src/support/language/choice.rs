@@ -14,7 +14,6 @@ const ACCEPTED_MAX: usize = 32;
 
 impl Language {
     /// Returns the language for a tag like `de` or `de-AT`, if there is a catalogue for it.
-    #[must_use]
     pub fn of_tag(tag: &str) -> Option<Self> {
         let primary = |tag: &str| tag.split(['-', '_']).next().map(str::to_ascii_lowercase);
         let tag = tag.trim();
@@ -39,7 +38,6 @@ impl Language {
     }
 
     /// Returns the relative address that chooses this language, and then shows the page with this query again.
-    #[must_use]
     pub fn address(self, query: &str) -> String {
         let between = if query.is_empty() { "" } else { "&" };
         format!("?{query}{between}{PARAMETER}{}", self.tag())
@@ -47,7 +45,6 @@ impl Language {
 
     /// Answers a request for an [`address`](Self::address). Returns the headers of a redirect that keeps the choice in a
     /// cookie, or `None` for any other request.
-    #[must_use]
     pub fn redirect(path: &str, query: &str) -> Option<[(&'static str, String); 3]> {
         let (rest, choice) = query.rsplit_once('&').unwrap_or(("", query));
         let tag = Self::of_tag(choice.strip_prefix(PARAMETER)?)?.tag();

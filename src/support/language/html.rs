@@ -79,7 +79,6 @@ impl Text {
     }
 
     /// Leaves out all elements, as an attribute, a title or an option needs it.
-    #[must_use]
     pub fn plain(&self) -> Self {
         self.clone().styled(Style::WithoutElements)
     }
@@ -90,7 +89,6 @@ impl Text {
         self.styled(Style::GroupedNumbers)
     }
 
-    #[must_use]
     pub fn to_html(&self, language: Language) -> String {
         Writer::html(language).finish(self)
     }
@@ -98,7 +96,6 @@ impl Text {
 
 impl Language {
     /// Returns the language in which a template is rendered.
-    #[must_use]
     pub fn of_template(values: &dyn Values) -> Self {
         askama::get_value(values, VALUE).copied().unwrap_or_default()
     }

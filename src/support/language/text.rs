@@ -60,7 +60,6 @@ pub trait ToText {
 
 impl Text {
     /// Names a message of the catalogues. [`t!`](crate::t) also adds its arguments.
-    #[must_use]
     pub fn message(id: &'static str) -> Self {
         Self(Node::Message(Box::new(Message { id, arguments: Vec::new(), elements: Vec::new() })))
     }
@@ -146,7 +145,6 @@ impl Text {
         }
     }
 
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         match &self.0 {
             Node::Verbatim(text) | Node::Untranslated(text) => text.is_empty(),

@@ -17,7 +17,6 @@ const SENTENCE_ENDS: [char; 5] = ['.', '!', '?', '؟', '。'];
 
 impl Text {
     /// Writes the text without markup, as for a mail.
-    #[must_use]
     pub fn in_language(&self, language: Language) -> String {
         Writer::plain(language).finish(self)
     }

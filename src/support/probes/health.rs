@@ -30,13 +30,11 @@ impl TaskReading {
 
 impl ServiceHealth {
     /// Returns the task of this name. The service is not ready while the task is behind.
-    #[must_use]
     pub fn task(&self, name: &str) -> WatchedTask {
         self.list(name, true)
     }
 
     /// Returns the task of this name. The service stays ready while the task is behind, since it can still serve.
-    #[must_use]
     pub fn chore(&self, name: &str) -> WatchedTask {
         self.list(name, false)
     }

@@ -12,13 +12,11 @@ pub const INFO_HELP: &str = "Always 1; the labels show the kind of service and i
 pub type Samples = Vec<(String, u64)>;
 
 /// The sample of the metric [`INFO_NAME`].
-#[must_use]
 pub fn info(service: &str) -> Samples {
     let version = env!("CARGO_PKG_VERSION");
     vec![(format!("{{service=\"{service}\",version=\"{version}\"}}"), 1)]
 }
 
-#[must_use]
 pub fn single(value: u64) -> Samples {
     vec![(String::new(), value)]
 }
@@ -33,7 +31,6 @@ pub fn labelled<'v>(label: &str, values: impl IntoIterator<Item = (&'v str, u64)
 }
 
 /// Writes one metric. It is a counter if its name ends with `_total`, and otherwise a gauge.
-#[must_use]
 pub fn render(name: &str, help: &str, samples: Vec<(String, impl Display)>) -> String {
     let kind = match name.ends_with("_total") {
         true => "counter",

@@ -5,7 +5,6 @@ use std::fmt::Display;
 use crate::metrics;
 
 /// Reads the metrics from the kernel, and writes those that it offers.
-#[must_use]
 pub fn render() -> String {
     let process = metrics_process::collector::collect();
     [

@@ -53,7 +53,6 @@ impl WatchedTask {
     }
 
     /// The age of the oldest setback; `None` if the task keeps up.
-    #[must_use]
     pub fn behind(&self) -> Option<Duration> {
         self.lock().by_id.values().filter_map(SetbackTimes::age).max()
     }

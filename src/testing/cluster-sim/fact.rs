@@ -61,7 +61,6 @@ impl Ballot {
     }
 
     /// Whether this ballot, as a node lists it, is the one that a client has sent.
-    #[must_use]
     pub fn shows(&self, sent: &Self) -> bool {
         (&self.proposal, self.round, &self.voter) == (&sent.proposal, sent.round, &sent.voter)
             && (self.choice.is_none() || self.choice == sent.choice)
@@ -77,13 +76,11 @@ pub struct LogLine {
 }
 
 impl LogLine {
-    #[must_use]
     pub fn optional<T: FromStr>(&self, field: &str) -> Option<T> {
         let (_, value) = self.fields.iter().find(|(name, _)| name == field)?;
         value.parse().ok()
     }
 
-    #[must_use]
     pub fn field<T: FromStr>(&self, field: &str) -> T {
         self.optional(field).unwrap_or_else(|| panic!("this line has no valid `{field}`: {self}"))
     }

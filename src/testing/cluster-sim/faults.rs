@@ -88,7 +88,6 @@ impl Fault {
     ];
 
     /// Whether the fault needs the node's process, disk and clock for itself.
-    #[must_use]
     pub const fn occupies_node(self) -> bool {
         use Fault::*;
         matches!(

@@ -111,7 +111,6 @@ pub fn submit(cluster: &mut Cluster, liar: u64, entry: Vec<u8>) -> Option<Answer
 }
 
 /// All of these entries have the same idempotency key.
-#[must_use]
 pub fn keyed(principal: Principal, command: Command) -> Entry {
     let request = Some(RequestKey { key: "used".to_owned(), body: Digest::ZERO });
     Entry { request, ..entry(principal, command) }
@@ -177,7 +176,6 @@ fn send_false_time(cluster: &mut Cluster, pretender: &Pretender) {
 }
 
 /// A pre-prepare of the first committee with a false statement, in the first view whose primary is the liar's seat.
-#[must_use]
 pub fn pre_prepare(cluster: &Cluster, liar: u64, sequence: u64, outcome: &str) -> Vec<u8> {
     let key = SecretKey::from_pem(&cluster.read(&format!("c/node-{liar}/seat-key.pem"))).unwrap();
     let scope = Scope { cluster: cluster.genesis().cluster_id(), incarnation: 0, epoch: 0 };

@@ -48,7 +48,6 @@ pub struct Declined {
 
 impl Declined {
     /// Declines the ballots of the agent `a<voter>`.
-    #[must_use]
     pub fn ballots(voter: u64) -> Self {
         Self { ballots_of: [format!("a{voter}")].into(), ..Self::default() }
     }

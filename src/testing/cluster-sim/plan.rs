@@ -54,7 +54,6 @@ pub struct Plan {
 }
 
 impl Plan {
-    #[must_use]
     pub fn of(seed: u64) -> Self {
         let random = &mut Random::new(!seed);
         let voters = *random.pick(&[1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 7]).unwrap();
@@ -122,7 +121,6 @@ impl Plan {
     }
 
     /// Like [`Self::of`], for three voters and a witness beside the unscripted liar.
-    #[must_use]
     pub fn with_liar(seed: u64) -> Self {
         let (random, plan) = (&mut Random::new(seed.rotate_left(32)), Self::of(seed));
         let suspect = *random.pick(&[1, 1, 2, 3, 4, 4, 4, 5]).unwrap();

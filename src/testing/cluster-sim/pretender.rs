@@ -34,26 +34,22 @@ pub struct LogRecord {
 }
 
 impl LogRecord {
-    #[must_use]
     pub fn command(term: u64, stamp_ms: u64, entry: &[u8]) -> Self {
         let bytes = [&[1], &stamp_ms.to_le_bytes()[..], entry].concat();
         Self { term, bytes }
     }
 
-    #[must_use]
     pub fn tick(term: u64, stamp_ms: u64) -> Self {
         Self::command(term, stamp_ms, &entry(Principal::System, Command::Tick).encode())
     }
 
     /// A leader's first entry. With it, the entries of earlier terms are committed too.
-    #[must_use]
     pub fn blank(term: u64) -> Self {
         let bytes = vec![0];
         Self { term, bytes }
     }
 
     /// A change of the members after which only one of them votes.
-    #[must_use]
     pub fn members(term: u64, voter: u64, members: &[u64]) -> Self {
         let described = |id: &u64| {
             let [peers, api] = [PEER_PORT, API_PORT].map(|port| address(*id, port).to_string());
@@ -65,7 +61,6 @@ impl LogRecord {
     }
 }
 
-#[must_use]
 pub const fn entry(principal: Principal, command: Command) -> Entry {
     Entry { principal, request: None, command }
 }

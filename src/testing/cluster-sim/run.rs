@@ -46,7 +46,6 @@ pub struct Run {
 
 impl Run {
     /// Starts the cluster, and registers the agents.
-    #[must_use]
     pub fn new(plan: Plan) -> Self {
         let options = match plan.has_committee {
             true => format!("--nodes {} --committee --witnesses {}", plan.voters, plan.witnesses),

@@ -14,12 +14,10 @@ impl Trace {
         writeln!(self.0, "{seconds:>4}.{microseconds:06} {who:<8} {event}").unwrap();
     }
 
-    #[must_use]
     pub fn text(&self) -> &str {
         &self.0
     }
 
-    #[must_use]
     pub fn last_lines(&self) -> &str {
         let start = self.0.rmatch_indices('\n').nth(LAST_LINES);
         &self.0[start.map_or(0, |(place, _)| place + 1)..]

@@ -19,13 +19,11 @@ impl Default for SimulatedClock {
 
 impl SimulatedClock {
     /// Returns the time that the clock shows at a simulated time.
-    #[must_use]
     pub const fn shows(&self, world_ms: u64) -> MonotonicTime {
         MonotonicTime(self.offset_ms + world_ms * self.rate_permille / 1_000)
     }
 
     /// Returns the first simulated time at which the clock shows `shown`.
-    #[must_use]
     pub const fn when(&self, shown: MonotonicTime) -> u64 {
         let passed = shown.0.saturating_sub(self.offset_ms);
         (passed * 1_000).div_ceil(self.rate_permille)

@@ -80,13 +80,11 @@ impl SimDisk {
     }
 
     /// The records that would survive a power loss.
-    #[must_use]
     pub fn durable(&self) -> Vec<(Vec<u8>, Vec<u8>)> {
         self.0.borrow().durable.clone().into_iter().collect()
     }
 
     /// The records that a restarted process reads.
-    #[must_use]
     pub fn read(&self) -> Vec<(Vec<u8>, Vec<u8>)> {
         let state = self.0.borrow();
         let mut records = state.durable.clone();
@@ -100,7 +98,6 @@ impl SimDisk {
     }
 
     /// The number of written batches.
-    #[must_use]
     pub fn writes(&self) -> u64 {
         self.0.borrow().writes
     }

@@ -21,7 +21,6 @@ pub struct Forge {
 }
 
 impl Forge {
-    #[must_use]
     pub const fn new(key: SecretKey, scope: Scope, seat: SeatNo) -> Self {
         Self { key, scope, seat }
     }
@@ -40,7 +39,6 @@ impl Forge {
         self.seal(kind, &hashed)
     }
 
-    #[must_use]
     pub fn propose(&self, view: View, sequence: Sequence, value: &Value) -> Arc<PrePrepare> {
         Arc::new(PrePrepare {
             view,
@@ -50,12 +48,10 @@ impl Forge {
         })
     }
 
-    #[must_use]
     pub fn pre_prepare(&self, view: View, sequence: Sequence, value: &Value) -> Message {
         Message::PrePrepare(self.propose(view, sequence, value))
     }
 
-    #[must_use]
     pub fn prepare(&self, view: View, sequence: Sequence, digest: Digest) -> Message {
         Message::Prepare(Prepare {
             view,
@@ -66,7 +62,6 @@ impl Forge {
         })
     }
 
-    #[must_use]
     pub fn commit(&self, view: View, sequence: Sequence, value: &Value) -> Message {
         let signed = certificate::signed_bytes(self.scope.epoch, view.0, sequence.0, value.statement());
         Message::Commit(Commit {
@@ -78,7 +73,6 @@ impl Forge {
         })
     }
 
-    #[must_use]
     pub fn checkpoint(&self, head: Head) -> Message {
         let text = self.scope.note(&head).to_text();
         Message::Checkpoint(Checkpoint { head, seat: self.seat, signature: Signature(self.key.sign(text.as_bytes())) })
@@ -100,7 +94,6 @@ impl Forge {
             .finish()
     }
 
-    #[must_use]
     pub fn view_change(
         &self,
         view: View,
@@ -111,7 +104,6 @@ impl Forge {
         Arc::new(ViewChange { view, stable, prepared, seat: self.seat, signature: self.seal("view-change", &digest) })
     }
 
-    #[must_use]
     pub fn new_view(&self, view: View, view_changes: Vec<Arc<ViewChange>>, values: &[(Sequence, Value)]) -> Message {
         let count = u64::try_from(view_changes.len()).unwrap_or(u64::MAX);
         let hasher = self.hasher("aegis/pbft/new-view/1").u64(view.0).u64(count);

@@ -52,7 +52,6 @@ pub struct RunHistory {
 }
 
 impl RunHistory {
-    #[must_use]
     pub const fn new(scope: Scope) -> Self {
         Self {
             scope,
@@ -73,24 +72,20 @@ impl RunHistory {
     }
 
     /// The number of closings.
-    #[must_use]
     pub const fn closings(&self) -> u64 {
         self.closings
     }
 
-    #[must_use]
     pub fn entries(&self) -> &[SimulatedEntry] {
         &self.entries
     }
 
     /// The digest of the certified value of a closing.
-    #[must_use]
     pub fn recorded(&self, sequence: Sequence) -> Option<Digest> {
         self.recorded.get(&sequence).copied()
     }
 
     /// The number of certified closings.
-    #[must_use]
     pub fn certified(&self) -> usize {
         self.recorded.len()
     }
@@ -104,19 +99,16 @@ impl RunHistory {
     }
 
     /// Builds the value of a closing with the given outcome.
-    #[must_use]
     pub fn value(&self, sequence: Sequence, outcome: &str) -> Value {
         Value::new(&self.statement(sequence, outcome, None), b"").expect("a simulated statement is short")
     }
 
     /// The value of a closing according to the ledger.
-    #[must_use]
     pub fn plain(&self, sequence: Sequence) -> Value {
         self.value(sequence, "approved")
     }
 
     /// The value that contests a closing after f + 1 seats have objected. Their objections are attached.
-    #[must_use]
     pub fn contested(&self, sequence: Sequence) -> Value {
         let attachment = format!("objections to {sequence}");
         let evidence = Some(Digest::of(&attachment));
@@ -125,7 +117,6 @@ impl RunHistory {
     }
 
     /// A seat's private opinion about a closing.
-    #[must_use]
     pub fn opinion(&self, seat: SeatNo, sequence: Sequence) -> Opinion {
         self.opinions.get(&(seat, sequence)).copied().unwrap_or_default()
     }
@@ -144,7 +135,6 @@ impl RunHistory {
     }
 
     /// The value of a closing according to a seat's own ledger.
-    #[must_use]
     pub fn own_value(&self, seat: SeatNo, sequence: Sequence) -> Value {
         match (self.forked.get(&seat), self.opinion(seat, sequence)) {
             (Some(outcome), _) => self.value(sequence, outcome),
@@ -154,7 +144,6 @@ impl RunHistory {
     }
 
     /// The request that a seat's node passes to its validator for a closing.
-    #[must_use]
     pub fn request(&self, seat: SeatNo, sequence: Sequence) -> Request {
         let (tree_size, tree_root) = Self::tree(sequence);
         Request {
@@ -167,14 +156,12 @@ impl RunHistory {
     }
 
     /// Size and root of the transparency log at a closing.
-    #[must_use]
     pub fn tree(sequence: Sequence) -> (u64, Digest) {
         let root = Hasher::tagged("aegis/sim/tree/1").u64(sequence.0).finish();
         (sequence.0 * 3, root)
     }
 
     /// Returns true if a seat may accept a proposed value that differs from the value of its own ledger.
-    #[must_use]
     pub fn acceptable(&self, seat: SeatNo, sequence: Sequence, value: &Value, locked: bool) -> bool {
         if sequence.0 > self.closings || self.forked.contains_key(&seat) {
             return false;
@@ -187,8 +174,6 @@ impl RunHistory {
     }
 
     /// Records a certificate. Returns `None` if the closing already has one.
-    ///
-    /// # Errors
     /// Fails if the certificate is invalid, or if its statement is not about this closing.
     pub(crate) fn record(&mut self, envelope: &[u8], committee: &Committee) -> Result<Option<Sequence>, NotRecorded> {
         let certificate = Certificate::parse(envelope)
@@ -220,7 +205,6 @@ impl RunHistory {
 
     /// The hash chain of the certified values up to a sequence number, computed independently of
     /// the validators. Returns `None` if a certificate is missing.
-    #[must_use]
     pub fn chain(&self, upto: Sequence) -> Option<Digest> {
         (1..=upto.0).try_fold(Digest::ZERO, |chain, number| {
             let digest = self.recorded(Sequence(number))?;

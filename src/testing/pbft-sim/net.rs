@@ -47,7 +47,6 @@ impl fmt::Debug for Net {
 
 impl Net {
     /// Creates a network without partitions.
-    #[must_use]
     pub fn new(conditions: LinkConditions) -> Self {
         Self { conditions, ..Self::default() }
     }

@@ -14,7 +14,6 @@ use crate::history::{RunHistory, SimulatedEntry};
 const SEED_LEN: usize = 32;
 
 /// The key of a seat.
-#[must_use]
 pub fn key(seat: SeatNo) -> SecretKey {
     SecretKey::from_seed(&[seat.0 + 1; SEED_LEN])
 }
@@ -59,30 +58,25 @@ impl SimulatedNode {
         }
     }
 
-    #[must_use]
     pub const fn seat(&self) -> SeatNo {
         self.seat
     }
 
     /// The validator, while it runs.
-    #[must_use]
     pub const fn validator(&self) -> Option<&Validator<SimDisk>> {
         self.validator.as_ref()
     }
 
     /// The validator's status, while it runs.
-    #[must_use]
     pub fn status(&self) -> Option<ReplicaStatus> {
         self.validator.as_ref().map(Validator::status)
     }
 
-    #[must_use]
     pub const fn disk(&self) -> &SimDisk {
         &self.disk
     }
 
     /// The last sequence number up to which the node's ledger has recorded every certificate.
-    #[must_use]
     pub fn recorded_upto(&self) -> Sequence {
         self.recorded_above(Sequence(0))
     }

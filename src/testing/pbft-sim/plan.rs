@@ -26,7 +26,6 @@ pub struct Plan {
 
 impl Plan {
     /// Creates a plan without faults.
-    #[must_use]
     pub fn new(seed: u64, seats: u8) -> Self {
         Self {
             seed,

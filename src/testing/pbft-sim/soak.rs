@@ -32,8 +32,6 @@ pub struct SoakResult {
 }
 
 /// Runs the simulation of a seed.
-///
-/// # Errors
 /// Returns the violated invariant.
 pub fn run(seed: u64) -> Result<SoakResult, RunFailure> {
     let mut random = Random::new(seed);

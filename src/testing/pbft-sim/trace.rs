@@ -25,18 +25,15 @@ impl Trace {
     }
 
     /// The digest of all lines.
-    #[must_use]
     pub const fn digest(&self) -> Digest {
         self.digest
     }
 
     /// The number of lines.
-    #[must_use]
     pub const fn lines(&self) -> u64 {
         self.lines
     }
 
-    #[must_use]
     pub fn tail(&self) -> String {
         let lines: Vec<&str> = self.last.iter().map(String::as_str).collect();
         lines.join("\n")

@@ -94,7 +94,6 @@ pub struct Simulation {
 }
 
 /// The scope of all simulated committees.
-#[must_use]
 pub fn scope() -> Scope {
     Scope { cluster: Digest::of("the simulated cluster"), incarnation: 1, epoch: 1 }
 }
@@ -103,7 +102,6 @@ pub fn scope() -> Scope {
 ///
 /// # Panics
 /// Panics if a committee cannot have this size.
-#[must_use]
 pub fn committee(seats: u8) -> Arc<Committee> {
     let keys = (0..seats).map(|seat| key(SeatNo(seat)).public()).collect();
     let committee = Committee::new(scope().epoch, keys);
@@ -112,7 +110,6 @@ pub fn committee(seats: u8) -> Arc<Committee> {
 
 impl Simulation {
     /// Creates a world in which no process runs yet.
-    #[must_use]
     pub fn new(plan: Plan) -> Self {
         let mut random = Random::new(plan.seed);
         let (scope, committee) = (scope(), committee(plan.seats));
@@ -168,7 +165,6 @@ impl Simulation {
     }
 
     /// The parameters of the run.
-    #[must_use]
     pub const fn plan(&self) -> &Plan {
         &self.plan
     }
@@ -179,12 +175,10 @@ impl Simulation {
     }
 
     /// The simulated time.
-    #[must_use]
     pub const fn now_ms(&self) -> u64 {
         self.now_ms
     }
 
-    #[must_use]
     pub const fn history(&self) -> &RunHistory {
         &self.history
     }
@@ -198,19 +192,16 @@ impl Simulation {
     ///
     /// # Panics
     /// Panics if there is no such seat.
-    #[must_use]
     pub fn node(&self, seat: u8) -> &SimulatedNode {
         let node = self.nodes.get(usize::from(seat));
         node.expect("the scenario names seats that exist")
     }
 
     /// The log of the run.
-    #[must_use]
     pub const fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    #[must_use]
     pub fn recording(&self) -> Recording {
         Recording {
             name: self.name.clone(),
@@ -221,7 +212,6 @@ impl Simulation {
     }
 
     /// The observations of the invariants so far.
-    #[must_use]
     pub const fn invariants(&self) -> &Invariants {
         &self.invariants
     }
@@ -361,8 +351,6 @@ impl Simulation {
     /// Checks that the committee makes progress: within the time limit, every closing is certified,
     /// and every honest validator has executed all of them and has a stable checkpoint that covers
     /// them.
-    ///
-    /// # Errors
     /// Fails if this takes too long or if an invariant is violated.
     pub fn settle(&mut self, within_ms: u64) -> Result<(), RunFailure> {
         if self.run_until(within_ms, Self::is_settled)? {

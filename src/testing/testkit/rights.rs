@@ -35,7 +35,6 @@ pub fn skip(reason: &str) {
 /// systems and create networks. All of these end with the test.
 ///
 /// Returns false inside the namespaces. Returns true outside, when the test has passed or was skipped.
-#[must_use]
 pub fn ran_in_namespaces() -> bool {
     let is_outside = env::var_os(INSIDE).is_none();
     if is_outside {

@@ -46,8 +46,6 @@ struct Proof {
 
 impl EncryptedBallot {
     /// Checks the proof of a ballot and returns its ciphertexts. Only one encoding of each ballot is valid.
-    ///
-    /// # Errors
     /// Fails unless somebody who knows the choices has made this ballot for this context.
     pub fn verify(
         bytes: &[u8],
@@ -60,9 +58,7 @@ impl EncryptedBallot {
     }
 
     /// Like [`verify`](Self::verify), but faster with the hint of an earlier verification.
-    ///
-    /// # Errors
-    /// The same as without the hint.
+    /// Fails as without the hint.
     pub fn verify_with_hint(
         bytes: &[u8],
         context: &BallotContext<'_>,

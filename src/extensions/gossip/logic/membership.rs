@@ -32,13 +32,11 @@ impl<A: Clone + Eq> Gossip<A> {
     }
 
     /// The number of known addresses.
-    #[must_use]
     pub fn addresses(&self) -> usize {
         self.book.addresses().len()
     }
 
     /// Returns the addresses to keep across a restart.
-    #[must_use]
     pub fn save(&self) -> Vec<SavedAddress<A>> {
         let answered = self.book.addresses().iter().filter(|it| it.has_answered);
         let saved = answered.map(|known| SavedAddress {

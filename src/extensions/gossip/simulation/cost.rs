@@ -41,7 +41,6 @@ pub struct ConsensusCost {
 
 impl ConsensusCost {
     /// The leader sends the entry to all followers, each acknowledges it, and the leader announces the commit.
-    #[must_use]
     pub fn of_raft(members: u32) -> Self {
         let others = u64::from(members.saturating_sub(1));
         Self::in_three_phases(Traffic {
@@ -52,7 +51,6 @@ impl ConsensusCost {
     }
 
     /// The primary sends a pre-prepare to all backups, each backup a prepare to all others, and everybody a commit.
-    #[must_use]
     pub fn of_pbft(members: u32) -> Self {
         let others = u64::from(members.saturating_sub(1));
         let votes = others * others + u64::from(members) * others;

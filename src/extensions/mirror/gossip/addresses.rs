@@ -60,7 +60,6 @@ impl fmt::Display for MirrorUrl {
 
 impl MirrorUrl {
     /// The address without a final slash.
-    #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }

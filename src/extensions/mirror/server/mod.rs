@@ -52,7 +52,6 @@ struct MirrorServer {
 }
 
 impl MirrorRoutes {
-    #[must_use]
     pub(crate) fn of(mirror: MirrorHandle) -> Self {
         let server = Arc::new(MirrorServer {
             mirror,

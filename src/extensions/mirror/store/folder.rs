@@ -193,9 +193,7 @@ pub enum ForgetOutcome {
 
 /// Removes the text of a proposal from the mirror in a folder, and keeps the mirror from ever fetching it again. With a
 /// `former` incarnation, it removes only that one's text, since a restored cluster uses the ids of lost proposals again.
-///
-/// # Errors
-/// The folder is not that of a mirror, or cannot be written.
+/// Fails if the folder is not that of a mirror, or cannot be written.
 pub fn forget(root: &Path, no: ProposalNo, former: Option<u64>) -> Result<ForgetOutcome, MirrorFolderError> {
     read_identity(root)?.ok_or_else(|| MirrorFolderError::NoMirror(root.to_owned()))?;
     let mut numbers = incarnations(root)?;

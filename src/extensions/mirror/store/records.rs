@@ -219,7 +219,6 @@ impl ClosingCounts {
         ]
     }
 
-    #[must_use]
     pub fn total(&self) -> u64 {
         let counts = self.named().into_iter();
         counts.fold(0, |sum, (_, count)| sum.saturating_add(count))

@@ -43,7 +43,6 @@ pub(crate) type SyncResult<T> = Result<T, SyncError>;
 
 impl SyncError {
     /// Whether the next sync may succeed without anybody's help.
-    #[must_use]
     pub const fn is_transient(&self) -> bool {
         matches!(self, Self::Source(_) | Self::Behind { .. } | Self::Unfilled { .. } | Self::UnknownEpoch { .. })
     }

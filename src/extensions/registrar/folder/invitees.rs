@@ -49,7 +49,6 @@ const fn human() -> AgentType {
 }
 
 impl Invitee {
-    #[must_use]
     pub fn has_expired(&self) -> bool {
         self.until <= Invitation::until(Duration::ZERO)
     }

@@ -65,7 +65,6 @@ pub struct DeviceRequest {
 
 impl JoinRequest {
     /// The invitation that approves the request of a new agent. Only its key can use it.
-    #[must_use]
     pub fn invitation(self, kid: Kid, cluster_id: Digest, id: AgentId) -> Invitation {
         Invitation { kid: Some(kid), ..Invitation::new(cluster_id, id, self.name, self.r#type, APPROVED_FOR) }
     }
@@ -253,7 +252,6 @@ impl JoinQueue {
     }
 
     /// The people who were invited with this folder.
-    #[must_use]
     pub fn invitees(&self) -> Invitees {
         Invitees(self.0.clone())
     }

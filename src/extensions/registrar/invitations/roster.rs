@@ -28,7 +28,6 @@ pub struct Roster {
 
 impl Roster {
     /// The people whom a list must not invite a second time.
-    #[must_use]
     pub fn known(&self) -> Vec<KnownPerson> {
         let invited = self.invitees.iter().map(|(id, invitee)| KnownPerson {
             id: id.clone(),

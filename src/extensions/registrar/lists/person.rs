@@ -101,7 +101,6 @@ impl ListedPerson {
         self.account.map(|account| (loosely(&self.name), account))
     }
 
-    #[must_use]
     pub fn fingerprint(&self) -> RowFingerprint {
         let mail = self.mail.as_ref();
         RowFingerprint {

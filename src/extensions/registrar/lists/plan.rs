@@ -118,7 +118,6 @@ impl From<&Agent> for KnownPerson {
 }
 
 impl RowStep {
-    #[must_use]
     pub const fn has_link(self) -> bool {
         matches!(self, Self::Invite | Self::InviteAgain | Self::AddKey)
     }
@@ -126,7 +125,6 @@ impl RowStep {
 
 impl MemberList {
     /// Decides what happens for each row. Known people of other spaces are ignored.
-    #[must_use]
     pub fn plan(mut self, known: &[KnownPerson], rules: &PlanRules) -> ListPlan {
         if !rules.allows_ids {
             self.ignore_new_ids(known, rules.space.as_ref());
@@ -171,14 +169,12 @@ impl MemberList {
 }
 
 impl ListPlan {
-    #[must_use]
     pub fn count(&self, step: RowStep) -> usize {
         self.rows.iter().filter(|row| row.step == step).count()
     }
 
     /// Writes the columns `name`, `id` and `link`, and then the list's other columns. `links` has an entry for each of
     /// `rows`. Rows without a link are left out, so that the table can be used for mailing.
-    #[must_use]
     pub fn table(&self, links: &[Option<(AgentId, String)>]) -> CsvWriter {
         let columns = &self.columns;
         // A line like `Ann <ann@example.org>` has its address in the column of names.

@@ -192,9 +192,7 @@ struct MirrorProblemPage<'p> {
 
 impl MirrorShell {
     /// The list of decisions. `older` is the ordinal below which the next page begins.
-    ///
-    /// # Errors
-    /// This version cannot read one of the closings.
+    /// Fails if this version cannot read one of the closings.
     pub async fn decisions(&self, closings: &[MirroredClosing], older: Option<u64>) -> Result<HtmlPage, ApiError> {
         let mut rows = Vec::new();
         for MirroredClosing { statement, proven } in closings {
@@ -223,9 +221,7 @@ impl MirrorShell {
 
     /// The page of a closing, with the addresses of its certificate and its bundle. `others` are the other closings of its
     /// proposal.
-    ///
-    /// # Errors
-    /// This version cannot read the closing.
+    /// Fails if this version cannot read the closing.
     pub async fn result(
         &self,
         closing: &MirroredClosing,
@@ -260,13 +256,11 @@ impl MirrorShell {
     }
 
     /// The page about the mirror itself.
-    #[must_use]
     pub fn status(&self, state: &MirrorFacts) -> HtmlPage {
         HtmlPage::without_script(self.language, 200, &MirrorStatusPage { shell: self, state })
     }
 
     /// A page that says why there is no other.
-    #[must_use]
     pub fn problem(&self, status: u16, heading: Text, detail: Text) -> HtmlPage {
         let page = MirrorProblemPage { shell: self, heading, detail };
         HtmlPage::without_script(self.language, status, &page)

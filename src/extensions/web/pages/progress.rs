@@ -180,9 +180,7 @@ impl VotingProgress {
 }
 
 /// Renders the parts alone, for pages that refresh them. Returns their version as well.
-///
-/// # Errors
-/// The API refuses the request, or voting has not opened.
+/// Fails if the API refuses the request, or voting has not opened.
 pub async fn progress(api: &dyn Api, id: &str, language: Language) -> Result<(String, HtmlPage), ApiError> {
     if id == super::CLUSTER_PAGE {
         return super::cluster::parts(api, language).await;

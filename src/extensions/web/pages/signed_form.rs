@@ -41,7 +41,6 @@ impl FormRefusal {
 
 impl SignedForm {
     /// Reads a form that was sent to a path. Returns `None` if there is nothing to sign.
-    #[must_use]
     pub fn parse(path: &str, form: &str) -> Option<Self> {
         if path == "/propose" {
             return field(form, "document").map(Self::Proposal);
@@ -74,7 +73,6 @@ impl SignedForm {
     }
 
     /// Adds the reason why a form was refused. Its page then shows the reason, and all that was typed.
-    #[must_use]
     pub fn with_refusal(form: &str, why: &FormRefusal) -> String {
         let why = serde_json::to_string(why).expect("a refusal has only texts");
         let mut refusal = form_urlencoded::Serializer::new(String::new());

@@ -29,7 +29,6 @@ pub struct Completion {
 }
 
 /// Like [`shares`](super::shares()), but raises the shares to spend more of the budget.
-#[must_use]
 pub fn shares_completed<'a>(
     costs: &[u64],
     budget: u64,

@@ -88,7 +88,6 @@ impl OpeningRules {
 
 impl Document {
     /// Returns the round from which the author's `consensus_threshold` may not hold, unless the document ends before it.
-    #[must_use]
     pub fn round_without_threshold(&self) -> Option<u32> {
         (self.threshold.is_some() && self.max_rounds.is_none_or(|rounds| rounds >= FALLBACK_ROUND))
             .then_some(FALLBACK_ROUND)
@@ -128,7 +127,6 @@ impl Document {
 
     /// Returns true if the defaults of the author's method may be too weak for the category, or for the author's
     /// threshold. A client then completes the document with [`Self::with_threshold_of`].
-    #[must_use]
     pub fn may_need_threshold(&self) -> bool {
         (self.category > Category::Standard || self.threshold.is_some())
             && self.method == Some(Method::ConfidenceWeighted)
@@ -136,7 +134,6 @@ impl Document {
 
     /// Adds the threshold that a policy needs to `text`, from which this document was read, and leaves out the rounds in which
     /// a threshold would not hold. Settings that the author has chosen stay. The result is canonical if `text` was.
-    #[must_use]
     pub fn with_threshold_of(&self, text: &str, policy: &Policy) -> String {
         let mut text = text.to_owned();
         // The ledger refuses such a document, and says why.

@@ -103,14 +103,12 @@ struct WeightFields {
 
 impl FullResult {
     /// Returns `None` if voting never opened.
-    #[must_use]
     pub fn tally_version(&self) -> Option<u32> {
         let rules = ResultFields::<IgnoredAny>::read(self.as_canonical()).ok()?.rules?;
         rules.tally_version.0.try_into().ok()
     }
 
     /// Returns `None` unless the proposal of a full result has failed for lack of supporters.
-    #[must_use]
     pub fn lacking_support_in(json: &str) -> Option<SupportFigures> {
         let SupportFields { supporters, opponents, needed } = ResultFields::<IgnoredAny>::read(json).ok()?.support?;
         let [supporters, opponents, needed] = [supporters, opponents, needed].map(|it| u64::try_from(it.0).ok());
@@ -128,9 +126,7 @@ impl FullResult {
     }
 
     /// Like [`winners_in`](Self::winners_in), with the `winner` of the closing, which results of tally version 1 do not name.
-    ///
-    /// # Errors
-    /// The result is damaged.
+    /// Fails if the result is damaged.
     pub fn winners(&self, winner: Option<&OptionId>) -> serde_json::Result<Winners<OptionId>> {
         let mut winners = Self::winners_in(self.as_canonical())?;
         if let Some(winner) = winner {
@@ -140,9 +136,7 @@ impl FullResult {
     }
 
     /// Returns the winners and the tied options of a full result. With one seat, `elected` is the winner.
-    ///
-    /// # Errors
-    /// The text is not a full result.
+    /// Fails if the text is not a full result.
     pub fn winners_in(json: &str) -> serde_json::Result<Winners<OptionId>> {
         let result = ResultFields::<TieFields>::read(json)?;
         let (mut elected, mut tied) = (result.elected, result.tied);
@@ -159,17 +153,13 @@ impl FullResult {
     }
 
     /// Returns the options for a run-off. There are none unless a seat stays empty for lack of a majority.
-    ///
-    /// # Errors
-    /// The result is damaged.
+    /// Fails if the result is damaged.
     pub fn run_off(&self) -> serde_json::Result<Vec<OptionId>> {
         Ok(ResultFields::<IgnoredAny>::read(self.as_canonical())?.run_off)
     }
 
     /// Returns the order of the options in the full result of a Condorcet vote, in groups of equal options.
-    ///
-    /// # Errors
-    /// The text is not the full result of such a vote.
+    /// Fails if the text is not the full result of such a vote.
     pub fn order_in(json: &str) -> serde_json::Result<Vec<Vec<OptionId>>> {
         let result = ResultFields::<PathFields>::read(json)?;
         let Some((count, rules)) = result.count.zip(result.rules) else {

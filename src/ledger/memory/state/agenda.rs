@@ -41,7 +41,6 @@ impl OpenProposal {
 
 impl Ledger {
     /// Returns true if a small command can take long, because it can close a vote whose count does.
-    #[must_use]
     pub const fn has_slow_count(&self) -> bool {
         self.agenda.slow_counts > 0
     }

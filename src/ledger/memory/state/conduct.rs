@@ -96,7 +96,6 @@ impl Default for ConductRecord {
 
 impl ConductRecord {
     /// Returns the behaviour score and the accuracy score at a time.
-    #[must_use]
     pub fn scores(&self, now: LedgerTime) -> (Ppb, Ppb) {
         let elapsed = u128::from(now.since_ms(self.since));
         let recovered = elapsed.saturating_mul(RECOVERED_A_DAY).checked_div(DAY_MS);
@@ -106,7 +105,6 @@ impl ConductRecord {
     }
 
     /// Returns the smaller of the two scores.
-    #[must_use]
     pub fn reputation(&self, now: LedgerTime) -> Ppb {
         let (behaviour, accuracy) = self.scores(now);
         behaviour.min(accuracy)

@@ -61,7 +61,6 @@ impl Record for DelegationRecord {
 
 impl DelegationRecord {
     /// Returns true if proposals that open at this time use the delegation.
-    #[must_use]
     pub fn is_valid_at(&self, now: LedgerTime) -> bool {
         self.until.is_none_or(|until| now < until)
     }

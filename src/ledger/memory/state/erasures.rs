@@ -61,7 +61,6 @@ pub struct OldBallots {
 
 impl ErasureSubject {
     /// Returns true if the order deletes more than texts.
-    #[must_use]
     pub const fn is_deletion(&self) -> bool {
         match self {
             Self::Ballots(_) | Self::Space(_) => true,
@@ -70,7 +69,6 @@ impl ErasureSubject {
     }
 
     /// The only proposal whose texts are erased.
-    #[must_use]
     pub const fn proposal(&self) -> Option<ProposalNo> {
         match self {
             Self::Agent(_, Some(no)) | Self::Proposal(no) => Some(*no),
@@ -79,7 +77,6 @@ impl ErasureSubject {
     }
 
     /// The agent whose texts are erased.
-    #[must_use]
     pub const fn agent(&self) -> Option<&AgentId> {
         match self {
             Self::Agent(id, _) => Some(id),
@@ -127,7 +124,6 @@ pub enum ErasureStage {
 
 impl ErasureRecord {
     /// Returns true until the order was carried out or withdrawn.
-    #[must_use]
     pub const fn is_open(&self) -> bool {
         matches!(self.state, ErasureState::Waiting | ErasureState::Running(_))
     }

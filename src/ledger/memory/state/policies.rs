@@ -48,7 +48,6 @@ pub struct Policies {
 
 impl Policies {
     /// The policies with which a cluster begins.
-    #[must_use]
     pub fn initial() -> Self {
         let newest = Policy::all_initial().into_iter().map(|policy| {
             let record = PolicyRecord { policy, since: LedgerTime(0), proposal: None };
@@ -59,8 +58,6 @@ impl Policies {
     }
 
     /// Reads the policies from the tables. Initial policies that were never changed are not stored there.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut policies = Self::initial();
@@ -79,13 +76,11 @@ impl Policies {
     }
 
     /// The newest version of a policy.
-    #[must_use]
     pub fn get(&self, name: &Name) -> Option<&PolicyRecord> {
         self.newest.get(name)
     }
 
     /// Returns the policy that a category uses.
-    #[must_use]
     pub fn for_category(&self, category: Category) -> &Policy {
         let name = self.categories.get(&category);
         let record = name.and_then(|name| self.newest.get(name));
@@ -93,7 +88,6 @@ impl Policies {
     }
 
     /// Returns the policy that a category uses in a space, which can have its own choice.
-    #[must_use]
     pub fn chosen(&self, space: Option<&SpaceRecord>, category: Category) -> &Policy {
         let own = space.and_then(|space| space.policies.get(&category));
         let own = own.and_then(|name| self.newest.get(name));
@@ -102,7 +96,6 @@ impl Policies {
 
     /// Returns the first policies of a level that must replace older ones: only initial policies that nobody has
     /// changed are replaced.
-    #[must_use]
     pub fn upgrade(&self, level: Level) -> Vec<Policy> {
         let earlier = Level::ALL.into_iter().filter(|earlier| !earlier.reaches(level));
         let earlier: Vec<Policy> = earlier.flat_map(Policy::all_first).collect();

@@ -27,7 +27,6 @@ impl Anchor {
     }
 
     /// Returns true if this row of a table is the anchor's entry.
-    #[must_use]
     pub fn is_row(&self, table: Table, row_key: &[u8], value: &[u8]) -> bool {
         table == Table::Audit
             && row_key == self.entry.to_be_bytes()

@@ -37,7 +37,6 @@ pub enum ApprovalStatus {
 
 impl ApprovalStatus {
     /// Converts a proposal's status.
-    #[must_use]
     pub const fn of(status: Status) -> Self {
         match status {
             Status::Voting | Status::Approved => Self::Pending,
@@ -91,13 +90,11 @@ pub struct ApprovalView {
 }
 
 impl ApprovalView {
-    #[must_use]
     pub fn status(&self) -> ApprovalStatus {
         ApprovalStatus::of(self.record.status)
     }
 
     /// Returns true if the approval was given, and then cancelled before it was used.
-    #[must_use]
     pub fn is_withdrawn(&self) -> bool {
         self.record.status == Status::Cancelled && self.record.implemented_from.is_some()
     }

@@ -43,7 +43,6 @@ pub struct CountResult {
 
 impl CountResult {
     /// Returns true if the same is decided. It makes no difference for what reason a proposal fails.
-    #[must_use]
     pub fn has_same_effect(&self, other: &Self) -> bool {
         let approves = |result: &Self| result.outcome == Outcome::Approved;
         approves(self) == approves(other) && self.chosen == other.chosen
@@ -89,12 +88,10 @@ impl ClosedVote {
         }))
     }
 
-    #[must_use]
     pub const fn is_secret(&self) -> bool {
         self.frozen.joint_key.is_some()
     }
 
-    #[must_use]
     pub fn electors(&self) -> &[Elector] {
         &self.electors
     }
@@ -108,7 +105,6 @@ impl ClosedVote {
     /// out, and the quorum follows from the remaining electors. An approval still needs as many approvers.
     ///
     /// The outcome of a secret vote is [`Outcome::Sealed`] if it keeps its quorum.
-    #[must_use]
     pub fn count_without(&self, agents: &BTreeSet<AgentId>) -> CountResult {
         let electors = self.electors.iter();
         let electors: Vec<_> = electors.filter(|it| !agents.contains(&it.id)).collect();

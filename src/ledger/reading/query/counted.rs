@@ -85,7 +85,6 @@ impl BallotTree {
     }
 
     /// The number of ballots in the tree.
-    #[must_use]
     pub fn size(&self) -> usize {
         self.0.first().map_or(0, Vec::len)
     }

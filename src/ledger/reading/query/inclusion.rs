@@ -129,7 +129,6 @@ pub struct BallotVerifier {
 
 impl BallotVerifier {
     /// Creates a verifier that uses this cache of signatures.
-    #[must_use]
     pub fn new(signatures: Signatures) -> Self {
         Self { keys: KnownKeys::new(signatures.clone()), signatures }
     }

@@ -42,8 +42,6 @@ struct LiveCount {
 impl LiveResults {
     /// Returns the full result of a proposal's last closing, or of its ballots so far. Returns `None` before voting
     /// opens, and while answers are hidden.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn result_of(&self, archive: &dyn Archive, no: ProposalNo) -> Result<Option<FullResult>, ArchiveError> {
         let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? else {

@@ -164,7 +164,6 @@ const KNOWN_KEYS_MAX: usize = 100_000;
 
 impl KnownKeys {
     /// Creates an empty cache. `signatures` contains the attestations that were verified when the keys were registered.
-    #[must_use]
     pub fn new(signatures: Signatures) -> Self {
         Self { keys: BTreeMap::new(), signatures }
     }

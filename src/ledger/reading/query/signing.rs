@@ -58,7 +58,6 @@ pub enum SigningAction {
 
 impl SigningAction {
     /// Returns the turn of the seat's next step, or `None` if it signs as an owner.
-    #[must_use]
     pub const fn turn(&self) -> Option<SigningTurn> {
         match self {
             Self::Commit(turn) | Self::Wait(turn, _) | Self::Sign(turn, _) => Some(*turn),

@@ -70,8 +70,6 @@ struct CachedNames {
 
 impl SpaceNames {
     /// Updates the cache if there are new names. The archive must show all spaces.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn update(&self, archive: &dyn Archive) -> Result<(), ArchiveError> {
         let core = core(archive)?;
@@ -89,8 +87,6 @@ impl SpaceNames {
     }
 
     /// Returns the space with this name, if it is in the cache and the archive shows it.
-    ///
-    /// # Errors
     /// Fails if the archive cannot be read.
     pub fn find(&self, archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, ArchiveError> {
         let id = self.known().ids.get(name).cloned();

@@ -21,7 +21,6 @@ pub struct MeetingStatement<'c> {
 
 impl<'c> MeetingStatement<'c> {
     /// Returns `None` for every other command.
-    #[must_use]
     pub fn of(command: &'c Command) -> Option<Self> {
         let Command::Signed { order, statement } = command else {
             return None;

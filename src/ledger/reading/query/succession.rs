@@ -87,7 +87,6 @@ impl ProvenCommittee {
         newest.unwrap_or(known)
     }
 
-    #[must_use]
     pub fn epoch(&self) -> u64 {
         self.record.as_ref().map_or(0, |record| record.epoch)
     }

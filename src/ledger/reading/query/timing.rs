@@ -21,7 +21,6 @@ pub struct TimedClosing {
 
 impl TimedClosing {
     /// Returns true if a clock that shows `now` has not reached the closing yet.
-    #[must_use]
     pub fn is_after(&self, now: LedgerTime) -> bool {
         self.at > Some(now)
     }

@@ -90,7 +90,6 @@ impl TimedKey {
     pub(crate) const NEVER: LedgerTime = LedgerTime(u64::MAX);
 
     /// Returns true if a key that somebody else gave does not count yet, but will.
-    #[must_use]
     pub fn is_awaited(&self, now: LedgerTime) -> bool {
         self.at > now && self.at != Self::NEVER
     }
@@ -150,7 +149,6 @@ impl AgentRecord {
     }
 
     /// Returns the key with this thumbprint, if the agent has it now.
-    #[must_use]
     pub fn bound_key(&self, kid: &Kid) -> Option<AgentKey> {
         if self.kid == *kid {
             return Some(AgentKey { key: self.key, attestation: self.attestation.clone(), proof: self.proof.clone() });
@@ -183,7 +181,6 @@ impl AgentRecord {
     }
 
     /// Returns true if the registrar attests the agent.
-    #[must_use]
     pub const fn is_attested(&self) -> bool {
         self.attestation.is_some()
     }

@@ -50,7 +50,6 @@ impl ClosingRecord {
     /// Returns true if the committee can contest the closing. This is the case if the deadline had passed, since a
     /// ballot may have been omitted, and if a later ballot can replace a voter's earlier one. In all other cases, all
     /// electors had voted, further ballots could not change the outcome, or the proposal was cancelled.
-    #[must_use]
     pub fn is_contestable(&self, frozen: Option<&FrozenTerms>) -> bool {
         // Nobody can contest the ballots of a secret vote after they were decrypted.
         let is_secret = frozen.is_some_and(|frozen| frozen.joint_key.is_some());
@@ -61,7 +60,6 @@ impl ClosingRecord {
     }
 
     /// Returns true if voting closed because of its deadline, or at the end of a last call.
-    #[must_use]
     pub fn has_run_out(&self, frozen: Option<&FrozenTerms>) -> bool {
         let is_late = |frozen: &FrozenTerms| self.at > frozen.ends().plus_ms(INCLUSION_GRACE_MS);
         self.is_of_ballots() && frozen.is_some_and(is_late)

@@ -71,7 +71,6 @@ pub struct CoreRecord {
 
 impl CoreRecord {
     /// Returns the number of closings without a certificate. The committee certifies closings from `certified_from` on.
-    #[must_use]
     pub fn uncertified(&self, certified_from: Ordinal) -> u64 {
         Ordinal(self.closings).next().0.saturating_sub(certified_from.0).saturating_sub(self.certified)
     }

@@ -65,7 +65,6 @@ impl Record for DeletedBallots {
 
 impl DeletedBallots {
     /// Returns the reason why nothing can be done with the ballots of the proposal.
-    #[must_use]
     pub const fn fault(&self, proposal: ProposalNo) -> DeletionFault {
         DeletionFault::BallotsDeleted { proposal, export: self.export }
     }

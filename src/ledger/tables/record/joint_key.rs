@@ -129,13 +129,11 @@ impl JointKeyRecord {
     }
 
     /// Returns true until the seats have confirmed the shares.
-    #[must_use]
     pub const fn is_being_made(&self) -> bool {
         matches!(self.stage, KeyStage::Announcing | KeyStage::Dealing | KeyStage::Confirming)
     }
 
     /// The key to which the shares belong. `None` until the seats have dealt a new key.
-    #[must_use]
     pub fn key(&self) -> Option<JointKey> {
         let previous = self.previous.as_ref().map(|previous| &previous.record);
         previous.or(self.record.as_ref()).map(KeyRecord::key)

@@ -10,18 +10,15 @@ use crate::types::kinds::{Category, DelegationScope, EvidenceKind};
 use crate::types::principal::Principal;
 use crate::types::signing::SignatureId;
 
-#[must_use]
 pub fn number(number: u64) -> Vec<u8> {
     number.to_be_bytes().to_vec()
 }
 
-#[must_use]
 pub fn proposal(proposal: ProposalNo) -> Vec<u8> {
     number(proposal.0)
 }
 
 /// The key of a part of a proposal's list. The first part, number 0, has the same key as a list in a single record.
-#[must_use]
 pub fn part(proposal: ProposalNo, part: u32) -> Vec<u8> {
     match part {
         0 => number(proposal.0),
@@ -29,43 +26,35 @@ pub fn part(proposal: ProposalNo, part: u32) -> Vec<u8> {
     }
 }
 
-#[must_use]
 pub fn name(name: &Name) -> Vec<u8> {
     name.as_str().as_bytes().to_vec()
 }
 
-#[must_use]
 pub fn policy(name: &Name, version: u32) -> Vec<u8> {
     [prefixed(name.as_str()), version.to_be_bytes().to_vec()].concat()
 }
 
-#[must_use]
 pub fn category(category: Category) -> Vec<u8> {
     category.as_str().as_bytes().to_vec()
 }
 
-#[must_use]
 pub fn agent_no(agent: AgentNo) -> Vec<u8> {
     agent.0.to_be_bytes().to_vec()
 }
 
 /// The key of an agent's delegation for one scope. The agent's number is the prefix of all its delegations.
-#[must_use]
 pub fn delegation(agent: AgentNo, scope: DelegationScope) -> Vec<u8> {
     [agent_no(agent), scope.to_string().into_bytes()].concat()
 }
 
-#[must_use]
 pub fn token(token: TokenNo) -> Vec<u8> {
     number(token.0)
 }
 
-#[must_use]
 pub fn agent(agent: &AgentId) -> Vec<u8> {
     agent.as_str().as_bytes().to_vec()
 }
 
-#[must_use]
 pub fn vote(vote: VoteId) -> Vec<u8> {
     [vote.proposal.0.to_be_bytes(), vote.number.to_be_bytes()].concat()
 }
@@ -76,7 +65,6 @@ fn prefixed(text: &str) -> Vec<u8> {
 }
 
 /// The common prefix of a voter's ballots.
-#[must_use]
 pub fn voter(voter: &AgentId) -> Vec<u8> {
     prefixed(voter.as_str())
 }
@@ -88,57 +76,47 @@ pub(crate) fn voter_of(row_key: &[u8]) -> Option<&[u8]> {
 }
 
 /// The key of a ballot in the table of ballots by voter.
-#[must_use]
 pub fn voter_vote(voter: &AgentId, vote: VoteId) -> Vec<u8> {
     [voter_proposal(voter, vote.proposal), vote.number.to_be_bytes().to_vec()].concat()
 }
 
 /// The common prefix of a voter's ballots on one proposal.
-#[must_use]
 pub fn voter_proposal(voter: &AgentId, proposal: ProposalNo) -> Vec<u8> {
     [prefixed(voter.as_str()), proposal.0.to_be_bytes().to_vec()].concat()
 }
 
-#[must_use]
 pub fn round(proposal: ProposalNo, round: u32) -> Vec<u8> {
     [&proposal.0.to_be_bytes()[..], &round.to_be_bytes()].concat()
 }
 
-#[must_use]
 pub fn appellant(of: ProposalNo, elector: &AgentId) -> Vec<u8> {
     [proposal(of), agent(elector)].concat()
 }
 
-#[must_use]
 pub fn departure(proposal: ProposalNo, number: u32, elector: &AgentId) -> Vec<u8> {
     [round(proposal, number), agent(elector)].concat()
 }
 
 /// The key of a request with an idempotency key.
-#[must_use]
 pub fn request(principal: &Principal, key: &str) -> Vec<u8> {
     [prefixed(&principal.to_string()), key.as_bytes().to_vec()].concat()
 }
 
 /// The key under which the expiry of a request is stored. `request` is the request's key.
-#[must_use]
 pub fn request_expiry(expires: LedgerTime, request: &[u8]) -> Vec<u8> {
     [&expires.0.to_be_bytes()[..], request].concat()
 }
 
 /// The key of evidence of one kind against an agent, in one round of a proposal.
-#[must_use]
 pub fn evidence(proposal: ProposalNo, agent: &AgentId, round: u32, kind: EvidenceKind) -> Vec<u8> {
     [&evidence_of(proposal, agent)[..], &round.to_be_bytes(), &[kind as u8]].concat()
 }
 
-#[must_use]
 pub fn space(space: &SpaceId) -> Vec<u8> {
     space.as_str().as_bytes().to_vec()
 }
 
 /// The key of a version of a rule for approvals. The newest version of a rule comes first.
-#[must_use]
 pub fn approval_rule(space: Option<&SpaceId>, rule: &Name, version: u32) -> Vec<u8> {
     let space = space.map_or("", SpaceId::as_str);
     let rule = prefixed(rule.as_str());
@@ -146,7 +124,6 @@ pub fn approval_rule(space: Option<&SpaceId>, rule: &Name, version: u32) -> Vec<
 }
 
 /// The key of a space in tables that can also have a row for `default`, and the common prefix of its rules.
-#[must_use]
 pub fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
     prefixed(space.map_or("", SpaceId::as_str))
 }
@@ -158,12 +135,10 @@ pub(crate) fn tier_window(space: Option<&SpaceId>, set: &TierSet, author: &Princ
     [of_space(space), set, author.to_string().into_bytes()].concat()
 }
 
-#[must_use]
 pub fn signer(space: Option<&SpaceId>, signer: &Name) -> Vec<u8> {
     [of_space(space), name(signer)].concat()
 }
 
-#[must_use]
 pub fn signature(id: SignatureId) -> Vec<u8> {
     [proposal(id.proposal), vec![id.is_built_in.into()]].concat()
 }
@@ -184,26 +159,22 @@ pub(crate) fn rule_of(row_key: &[u8]) -> &[u8] {
 }
 
 /// The key of the retention rule of a space for a category.
-#[must_use]
 pub fn retention(space: Option<&SpaceId>, category: Category) -> Vec<u8> {
     let space = space.map_or("", SpaceId::as_str);
     [prefixed(space), category.as_str().as_bytes().to_vec()].concat()
 }
 
 /// The key of an override. Overrides are sorted by the time of their signature.
-#[must_use]
 pub fn signed_override(signed_at: LedgerTime, statement: &Digest) -> Vec<u8> {
     [&signed_at.0.to_be_bytes()[..], statement.as_bytes()].concat()
 }
 
 /// The common prefix of all evidence against an agent on a proposal.
-#[must_use]
 pub fn evidence_of(proposal: ProposalNo, agent: &AgentId) -> Vec<u8> {
     [&proposal.0.to_be_bytes()[..], &prefixed(agent.as_str())].concat()
 }
 
 /// The key of a judgement on an agent's conduct on a proposal.
-#[must_use]
 pub fn judgement(proposal: ProposalNo, agent: &AgentId) -> Vec<u8> {
     evidence_of(proposal, agent)
 }
@@ -216,13 +187,11 @@ pub(crate) fn evidence_agent(row_key: &[u8]) -> Option<&str> {
 }
 
 /// The key under which data about a public key is stored.
-#[must_use]
 pub fn kid(kid: &Kid) -> Vec<u8> {
     kid.as_str().as_bytes().to_vec()
 }
 
 /// The key of a complete subtree of the tree over the audit entries.
-#[must_use]
 pub fn subtree(level: u8, position: u64) -> Vec<u8> {
     [&[level][..], &position.to_be_bytes()].concat()
 }

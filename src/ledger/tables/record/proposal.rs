@@ -79,19 +79,16 @@ pub struct Safeguards {
 
 impl FrozenTerms {
     /// Whether a voter's ballots are ranked, so a second, different ballot is not evidence of equivocation.
-    #[must_use]
     pub fn ranks_ballots(&self) -> bool {
         Level::of_tally(self.tally_version).ranks_ballots()
     }
 
     /// Whether abstentions count in the total of which `for` must reach a share.
-    #[must_use]
     pub fn counts_abstentions(&self) -> bool {
         self.policy.counts_abstentions(self.method) || self.counting.later.majority == Some(Majority::Present)
     }
 
     /// Whether the last ballot of a voter replaces the earlier ones.
-    #[must_use]
     pub fn last_counts(&self) -> bool {
         self.policy.vote_change && self.ranks_ballots()
     }
@@ -220,13 +217,11 @@ impl ProposalRecord {
     }
 
     /// The round within its series, from 1. The policy's limits apply to this number.
-    #[must_use]
     pub const fn round_of_series(&self) -> u32 {
         self.round.saturating_sub(self.series).saturating_add(1)
     }
 
     /// Whether the outcome is certified.
-    #[must_use]
     pub fn is_certified(&self) -> bool {
         self.closed.as_ref().is_some_and(|closed| closed.certified_at.is_some())
     }
@@ -410,13 +405,11 @@ impl Record for AuthorSignature {
 }
 
 impl FrozenTerms {
-    #[must_use]
     pub fn last_call(&self) -> Option<LastCall> {
         self.meeting?.last_call
     }
 
     /// Returns the time at which voting ends: the end of the last call if there is one, and otherwise the deadline.
-    #[must_use]
     pub fn ends(&self) -> LedgerTime {
         self.last_call().map_or(self.deadline, |call| call.ends)
     }
@@ -424,14 +417,12 @@ impl FrozenTerms {
 
 impl ProposalRecord {
     /// Returns the id of the meeting that has opened the vote, and the terms of the present round.
-    #[must_use]
     pub fn meeting(&self) -> Option<(Digest, MeetingTerms)> {
         let frozen = self.frozen.as_ref()?;
         frozen.counting.later.meeting.zip(frozen.meeting)
     }
 
     /// A restore cancels such a vote.
-    #[must_use]
     pub fn is_open_in_meeting(&self) -> bool {
         self.status == Status::Voting && self.meeting().is_some()
     }

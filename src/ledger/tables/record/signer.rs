@@ -89,7 +89,6 @@ enum Extended<R, F> {
 
 impl SignersStateRecord {
     /// Returns true if a signer was ever created, or has signed.
-    #[must_use]
     pub const fn is_used(&self) -> bool {
         self.is_key_wanted || self.changes > 0
     }
@@ -171,7 +170,6 @@ pub enum ThresholdSignature {
 
 impl ThresholdSignature {
     /// Returns the Ed25519 key and signature, or `None` for the signatures of owners.
-    #[must_use]
     pub fn joint(&self) -> Option<(&PublicKey, [u8; SIGNATURE_LEN])> {
         match self {
             Self::Joint { key, signature } => Some((key.public_key(), signature.to_bytes())),

@@ -79,13 +79,11 @@ impl From<&AgentRecord> for AgentSummary {
 
 impl AgentSummary {
     /// Returns true if the agent is a guest. A guest can vote only on proposals that name it or its host.
-    #[must_use]
     pub const fn is_guest(&self) -> bool {
         self.weight == 0
     }
 
     /// The agent's weight in votes that count registered weights. A guest has the weight 1 in such votes.
-    #[must_use]
     pub(crate) fn weight_in_votes(&self) -> u32 {
         self.weight.max(1)
     }
@@ -96,7 +94,6 @@ impl AgentSummary {
     }
 
     /// Returns the key with this thumbprint, if the agent has it.
-    #[must_use]
     pub fn key_named(&self, kid: &Kid) -> Option<&PublicKey> {
         let mut keys = self.keys();
         keys.find(|key| key.kid() == kid).map(HeldKey::public_key)
@@ -125,14 +122,12 @@ impl AgentSummary {
     }
 
     /// The last reported consciousness level; 0 without a report.
-    #[must_use]
     pub fn awareness(&self) -> Ppb {
         let report = self.report();
         report.map_or(Ppb(0), |report| Ppb(report.consciousness_level_ppb))
     }
 
     /// Returns true if a policy's awareness floor lets the agent vote. The floor applies only to agents with a report.
-    #[must_use]
     pub fn reaches(&self, floor: Ppb) -> bool {
         self.report().is_none() || self.awareness() >= floor
     }
@@ -148,12 +143,10 @@ pub struct HeldKey {
 }
 
 impl HeldKey {
-    #[must_use]
     pub const fn public_key(&self) -> &PublicKey {
         &self.key
     }
 
-    #[must_use]
     pub fn kid(&self) -> &Kid {
         self.kid.get_or_init(|| Box::new(self.key.kid()))
     }

@@ -23,7 +23,6 @@ pub enum TokenRole {
 
 impl TokenRole {
     /// The name in JSON.
-    #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Reader => "reader",
@@ -59,7 +58,6 @@ pub struct TokenGrant {
 
 impl TokenGrant {
     /// A token of an agent, without a name or an expiry.
-    #[must_use]
     pub const fn of_agent(agent: AgentId) -> Self {
         Self { holder: TokenHolder::Agent(agent), name: None, expires_at: None }
     }
@@ -77,7 +75,6 @@ pub struct TokenRecord {
 
 impl TokenRecord {
     /// Returns true if the token is neither revoked nor expired.
-    #[must_use]
     pub fn is_valid_at(&self, now: LedgerTime) -> bool {
         self.revoked_at.is_none() && self.grant.expires_at.is_none_or(|end| now < end)
     }

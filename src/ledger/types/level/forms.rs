@@ -19,12 +19,10 @@ pub const ELECTORATE_MAX: usize = 1_000_000;
 pub(crate) const ELECTORATE_IN_ONE_RECORD_MAX: usize = 100_000;
 
 impl Level {
-    #[must_use]
     pub const fn present_rule(self) -> PresentRule {
         if self.needs_more_than_half_of_those_present() { PresentRule::MoreThanHalf } else { PresentRule::HalfIsEnough }
     }
 
-    #[must_use]
     pub const fn electorate_max(self) -> usize {
         if self.supports_large_electorates() { ELECTORATE_MAX } else { ELECTORATE_IN_ONE_RECORD_MAX }
     }

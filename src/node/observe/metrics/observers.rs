@@ -22,19 +22,16 @@ pub(crate) struct Observers {
 
 impl Observers {
     /// Observers that also report to `traces`.
-    #[must_use]
     pub(crate) fn new(traces: Option<Arc<Traces>>) -> Self {
         Self { raft: Arc::new(RaftObserver::new()), storage: Arc::new(StorageObserver::new()), traces }
     }
 
     /// The observer of replication.
-    #[must_use]
     pub(crate) fn raft(&self) -> Arc<dyn aegis_raft::Observer> {
         Arc::clone(&self.raft) as Arc<dyn aegis_raft::Observer>
     }
 
     /// The observer of the disk.
-    #[must_use]
     pub(crate) fn storage(&self) -> Arc<dyn aegis_storage::StoreObserver> {
         Arc::clone(&self.storage) as Arc<dyn aegis_storage::StoreObserver>
     }
@@ -48,18 +45,15 @@ impl Observers {
     }
 
     /// The observer of the connections to other nodes.
-    #[must_use]
     pub(crate) fn peers(&self) -> Arc<dyn aegis_peers::TransportObserver> {
         Arc::new(PeerMetrics::new())
     }
 
     /// The observer of a seat in the committee. If a process holds several seats, each has a number.
-    #[must_use]
     pub(crate) fn committee(&self, number: Option<usize>) -> Arc<dyn aegis_committee::ValidatorObserver> {
         Arc::new(SeatMetrics::new(number, self.traces.clone()))
     }
 
-    #[must_use]
     pub(crate) fn ledger(&self) -> LedgerMetrics {
         LedgerMetrics::new()
     }

@@ -42,7 +42,6 @@ pub(super) fn findings(examined: &Examination<'_>, of_members: &mut [Finding]) -
 }
 
 /// Says what to do if so many seats are silent that the committee certifies nothing, not even a change of itself.
-#[must_use]
 pub fn lost_quorum_remedy(status: &ClusterStatus) -> Option<String> {
     let missing = match spare_seats(status)? {
         0.. => return None,

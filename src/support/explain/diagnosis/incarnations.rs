@@ -9,7 +9,6 @@ use crate::cluster::ClusterHealth;
 
 /// `answers` has the status of every endpoint and member that has answered, and `cluster` is the one that is examined. A member
 /// that has only missed a restore is left to the usual findings.
-#[must_use]
 pub fn diagnose_incarnations(cluster: &ClusterStatus, answers: &[(String, ClusterStatus)]) -> Option<Diagnosis> {
     let incarnations = Incarnations::of(answers.iter().map(|(_, status)| status));
     let is_member =

@@ -37,7 +37,6 @@ pub(super) fn add_last_resort(findings: &mut [Finding]) {
 }
 
 /// Returns `None` unless a node reports such damage. `outsiders` are nodes that answer, but are no members any more.
-#[must_use]
 pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> Option<Diagnosis> {
     let raising = |codes: &[&str]| -> Vec<(&NodeReading, &Alarm)> {
         let nodes = examined.nodes.iter().chain(outsiders);

@@ -135,7 +135,6 @@ pub(super) fn replacement(old: u64, new: Option<u64>) -> String {
 }
 
 /// Returns the command that creates a further node. Its host is known only if all members run on the same one.
-#[must_use]
 pub fn new_node(status: &ClusterStatus, id: Option<u64>, standby: bool) -> RemedyCommand<'_> {
     let mut hosts = status.members.iter().map(host);
     let first = hosts.next().filter(|_| status.members.len() > 1);

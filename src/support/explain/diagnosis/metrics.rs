@@ -45,7 +45,6 @@ const ALL: [&str; 18] = [
 ];
 
 /// Reads metrics in the text format of Prometheus. Values that are no finite numbers are left out.
-#[must_use]
 pub fn read_metrics(text: &str) -> BTreeMap<String, f64> {
     let lines = text.lines().filter(|line| !line.starts_with('#'));
     let metrics = lines.filter_map(|line| {
@@ -57,7 +56,6 @@ pub fn read_metrics(text: &str) -> BTreeMap<String, f64> {
 }
 
 /// Like [`read_metrics`], but returns only those that a diagnosis needs.
-#[must_use]
 pub fn diagnosed_metrics(text: &str) -> BTreeMap<String, f64> {
     let mut metrics = read_metrics(text);
     metrics.retain(|series, _| ALL.iter().any(|name| series.starts_with(name)));

@@ -28,7 +28,6 @@ pub(super) fn no_deciders(status: &ClusterStatus) -> Option<Finding> {
 }
 
 /// Finds that too few agents can vote on decisions that affect all spaces.
-#[must_use]
 pub fn missing_deciders(deciders: &Deciders) -> Option<Finding> {
     let problem =
         "nobody can decide on changes of the cluster, such as a new policy or the replacement of a stolen seat key";

@@ -45,14 +45,12 @@ impl From<Completion> for RaisedShares {
 
 impl Funding {
     /// The number of ballots that approve an option. `None` if it is not funded, since the count has no figure then.
-    #[must_use]
     pub fn supporters(&self, option: OptionNo) -> Option<u64> {
         let funded = self.funded.iter().find(|funded| funded.option == option);
         funded.map(|funded| funded.supporters.heads)
     }
 
     /// Says how much of the budget is not spent, and what was done to spend more.
-    #[must_use]
     pub fn left(&self) -> Text {
         let left = t!("count-budget-left", amount = vote_count(self.left_ppb));
         let raised = self.completion.map(|raise| match raise.added_ppb {

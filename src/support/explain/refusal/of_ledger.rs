@@ -7,7 +7,6 @@ use super::ProblemReason;
 impl ProblemReason {
     /// Returns `None` for a refusal that only programs and operators meet. At level 1 the ledger keeps the variable part
     /// of a refusal only as a text, so some refusals have a more general reason there, or none.
-    #[must_use]
     pub fn of_refusal(refusal: &Refusal) -> Option<Self> {
         Some(match refusal {
             Refusal::UnknownProposal { .. } => Self::unknown_proposal(),

@@ -16,7 +16,6 @@ macro_rules! reasons {
             pub const ALL: &[(&str, &[&str])] = &[$((stringify!($reason), &[$(stringify!($argument)),*])),+];
 
             $(
-                #[must_use]
                 pub fn $reason($($argument: impl ToString),*) -> Self {
                     Self {
                         reason: stringify!($reason).to_owned(),
@@ -27,7 +26,6 @@ macro_rules! reasons {
 
             /// Says the reason like `detail`, in lower case and without a full stop. Returns `None` if the reason is
             /// unknown, or lacks an argument.
-            #[must_use]
             pub fn text(&self) -> Option<Text> {
                 match self.reason.as_str() {
                     $(stringify!($reason) => {

@@ -127,13 +127,11 @@ impl Cluster {
     }
 
     /// Returns the wall clock of a host, in milliseconds since 1970.
-    #[must_use]
     pub fn clock_ms(&self, host: Host) -> u64 {
         let now = u64::try_from((START + self.world.now()).as_millis()).unwrap();
         now.saturating_add_signed(self.world.machine(host).clock_offset_ms)
     }
 
-    #[must_use]
     pub fn now_ms(&self) -> u64 {
         self.clock_ms(OPERATOR)
     }

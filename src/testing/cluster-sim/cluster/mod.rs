@@ -80,7 +80,6 @@ fn scenario_seed() -> u64 {
 
 impl Cluster {
     /// Runs `aegis init` with these options, which must create this many nodes. No node is running yet.
-    #[must_use]
     pub fn init(seed: u64, nodes: u64, options: &str) -> Self {
         let mut this = Self {
             slowness: None,
@@ -101,13 +100,11 @@ impl Cluster {
     }
 
     /// Creates the voting nodes of a scenario.
-    #[must_use]
     pub fn of(nodes: u64) -> Self {
         Self::init(scenario_seed(), nodes, &format!("--nodes {nodes}"))
     }
 
     /// Creates three voting nodes and a witness for a scenario, each with a seat.
-    #[must_use]
     pub fn with_committee() -> Self {
         Self::init(scenario_seed(), 4, "--committee")
     }
@@ -133,12 +130,10 @@ impl Cluster {
         self.nodes.entry(id).or_default()
     }
 
-    #[must_use]
     pub fn ids(&self) -> Vec<u64> {
         self.nodes.keys().copied().collect()
     }
 
-    #[must_use]
     pub fn running(&self) -> Vec<u64> {
         self.ids().into_iter().filter(|id| self.runs(*id)).collect()
     }
@@ -158,19 +153,16 @@ impl Cluster {
         ids.map(Self::endpoint).collect()
     }
 
-    #[must_use]
     pub fn runs(&self, id: u64) -> bool {
         self.nodes[&id].process.is_some()
     }
 
     /// The real path of a file of a node.
-    #[must_use]
     pub fn file(&self, id: u64, name: &str) -> PathBuf {
         self.world.path(format!("c/node-{id}/{name}"))
     }
 
     /// Reads a file in the folder of the run.
-    #[must_use]
     pub fn read(&self, file: &str) -> String {
         fs::read_to_string(self.world.path(file)).unwrap()
     }

@@ -9,7 +9,6 @@ use crate::invariants::Invariants;
 use crate::world::{Exit, ProcessId, address, disk};
 
 impl Cluster {
-    #[must_use]
     pub fn endpoint(id: u64) -> String {
         format!("http://{}", address(id, API_PORT))
     }

@@ -20,13 +20,11 @@ pub struct BallotTerms {
 }
 
 /// A decision whose vote opens at once.
-#[must_use]
 pub fn proposal(title: &str, seconds: u64) -> Value {
     json!({"title": title, "description": "", "type": "decision", "content": {}, "open": true, "voting_period_s": seconds})
 }
 
 impl Cluster {
-    #[must_use]
     pub fn genesis(&self) -> Genesis {
         Genesis::parse(self.read("c/genesis.json").into_bytes()).unwrap()
     }
@@ -116,7 +114,6 @@ impl Cluster {
     }
 
     /// The body of `POST /votes`.
-    #[must_use]
     pub fn signed(signer: u32, claims: &VoteClaims) -> Value {
         let signature = sign_vote(signer, claims);
         json!({"proposal_id": claims.proposal, "vote": claims.said.choice(), "signature": signature})
@@ -167,7 +164,6 @@ impl Cluster {
     }
 
     /// Verifies a certificate of the first committee.
-    #[must_use]
     pub fn verify(&self, envelope: &str) -> Certificate {
         let certificate = Certificate::parse(envelope.as_bytes()).unwrap();
         certificate.verify(self.genesis().committee().unwrap()).unwrap()

@@ -104,7 +104,6 @@ impl Cluster {
         log.filter(move |line| line.message.contains(text))
     }
 
-    #[must_use]
     pub fn has_logged(&self, id: u64, text: &str) -> bool {
         self.lines(id, text).next().is_some()
     }

@@ -112,7 +112,6 @@ impl ClientHistory {
     }
 
     /// Returns one of the first `count` acknowledged ballots that is missing in the list of a proposal's ballots.
-    #[must_use]
     pub fn first_missing(&self, count: usize, proposal: &str, listed: &[Ballot]) -> Option<&Ballot> {
         let mut expected = self.acknowledged[..count].iter().filter(|it| it.proposal == proposal);
         expected.find(|ballot| !listed.iter().any(|it| it.shows(ballot)))

@@ -72,7 +72,6 @@ impl Invariant {
     pub const COUNT: usize = Self::NoGap as usize;
 
     /// Returns how often this thread has tested each invariant since the last call.
-    #[must_use]
     pub fn take_counts() -> BTreeMap<Self, u64> {
         TESTED.take()
     }
@@ -119,7 +118,6 @@ impl Invariants {
         !self.may_have_forked
     }
 
-    #[must_use]
     pub const fn liars(&self) -> &BTreeSet<Host> {
         &self.liars
     }

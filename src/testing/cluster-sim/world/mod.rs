@@ -68,7 +68,6 @@ pub struct World {
 }
 
 impl World {
-    #[must_use]
     pub fn new(seed: u64) -> Self {
         let (dir, mut random) = (TempDir::new().unwrap(), Random::new(seed));
         Self {
@@ -85,7 +84,6 @@ impl World {
     }
 
     /// The time since the start of the run.
-    #[must_use]
     pub const fn now(&self) -> Duration {
         self.now
     }
@@ -125,7 +123,6 @@ impl World {
         self.guests.get_mut(&id).unwrap().is_paused = is_paused;
     }
 
-    #[must_use]
     pub fn machine(&self, host: Host) -> Machine {
         self.machines.get(&host).copied().unwrap_or_default()
     }
@@ -151,7 +148,6 @@ impl World {
         self.network.flush(self.now);
     }
 
-    #[must_use]
     pub fn is_answered(&self, Exchange(end): &Exchange) -> bool {
         self.answers[end].has_ended
     }

@@ -38,7 +38,6 @@ pub enum Obstacle {
     ClosedPort(Host, u16),
 }
 
-#[must_use]
 pub fn address(host: Host, port: u16) -> SocketAddrV4 {
     SocketAddrV4::new(Ipv4Addr::new(127, 0, 0, host.try_into().unwrap()), port)
 }
@@ -131,7 +130,6 @@ impl Network {
     }
 
     /// Returns the number of bytes that other nodes have sent to a host.
-    #[must_use]
     pub fn bytes_sent_to(&self, host: Host) -> usize {
         self.incoming.get(&host).map_or(0, |queue| queue.carried)
     }

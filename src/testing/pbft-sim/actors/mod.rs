@@ -99,7 +99,6 @@ impl ActorContext<'_> {
 }
 
 /// Returns a random actor. Only actors that need no special scenario are chosen.
-#[must_use]
 pub fn any(random: &mut Random) -> Box<dyn Actor> {
     match random.below(19) {
         0 => Box::new(Silent),

@@ -21,7 +21,6 @@ pub struct PastCommitReplayer {
 
 impl PastCommitReplayer {
     /// If `early` is true, the commits are also sent before the ledger has the new closing.
-    #[must_use]
     pub const fn new(early: bool) -> Self {
         Self { early }
     }

@@ -127,7 +127,6 @@ pub struct SlowPrimary {
 
 impl SlowPrimary {
     /// Delays proposals by `delay_ms`.
-    #[must_use]
     pub const fn new(delay_ms: u64) -> Self {
         Self { delay_ms, held: Vec::new() }
     }

@@ -159,7 +159,6 @@ pub struct SelectiveSender {
 
 impl SelectiveSender {
     /// Starts with the seats in this bit mask.
-    #[must_use]
     pub const fn new(mask: u64) -> Self {
         Self { mask }
     }
@@ -210,7 +209,6 @@ pub struct ViewRusher {
 
 impl ViewRusher {
     /// Requests views up to `ahead` above the current one.
-    #[must_use]
     pub const fn new(ahead: u64) -> Self {
         Self { ahead }
     }

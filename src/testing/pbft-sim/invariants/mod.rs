@@ -147,31 +147,26 @@ impl Invariants {
     }
 
     /// The seats that evidence has convicted.
-    #[must_use]
     pub const fn convicted(&self) -> &BTreeSet<SeatNo> {
         &self.convicted
     }
 
     /// Returns true if a seat has decided a sequence number since its last start.
-    #[must_use]
     pub fn has_decided(&self, seat: u8, sequence: Sequence) -> bool {
         self.decided.contains(&(SeatNo(seat), sequence))
     }
 
     /// How often a validator has entered a view.
-    #[must_use]
     pub const fn views_entered(&self) -> u64 {
         self.views_entered
     }
 
     /// The number of events so far.
-    #[must_use]
     pub const fn events(&self) -> u64 {
         self.events
     }
 
     /// The values for which there is a quorum of commits or a certificate.
-    #[must_use]
     pub fn certifiable(&self, sequence: Sequence) -> Vec<Digest> {
         let values = self.certifiable.get(&sequence);
         values.into_iter().flatten().copied().collect()

@@ -139,7 +139,6 @@ struct TwinsWorld {
 }
 
 /// Runs the world of a seed, and checks the invariants after each event.
-#[must_use]
 pub fn run(seed: u64, omitted: Option<HistoryCheck>) -> TwinsReport {
     let seats = [0, 0, 1, 2, 3].map(SeatNo);
     let mut world = TwinsWorld {
