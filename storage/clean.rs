@@ -166,8 +166,7 @@ impl Cleaner {
 
     /// Returns the free bytes that are needed, if the last attempt of a cleaning has failed for lack of them.
     pub(crate) fn awaited_bytes(&self) -> Option<u64> {
-        let awaited = self.awaited_bytes.iter();
-        let awaited = awaited.map(|bytes| bytes.load(Ordering::Relaxed));
+        let awaited = self.awaited_bytes.iter().map(|bytes| bytes.load(Ordering::Relaxed));
         awaited.max().filter(|bytes| *bytes > 0)
     }
 }
@@ -235,8 +234,7 @@ fn rewritten_bytes(generation: &Generation, columns: &[NamedColumn<'_>]) -> Resu
 
 /// Returns the size of the files of these column families.
 fn stored_bytes(database: &Database, columns: &[NamedColumn<'_>]) -> Result<u64, CleanError> {
-    let files = database.db.live_files()?.into_iter();
-    let files = files.filter(|file| is_among(columns, &file.column_family_name));
+    let files = database.db.live_files()?.into_iter().filter(|file| is_among(columns, &file.column_family_name));
     Ok(files.map(|file| file.size as u64).sum())
 }
 
@@ -270,8 +268,7 @@ fn old_file(
     let kept =
         BTreeSet::from_iter(live.iter().filter(|file| column_to_rewrite(rewritten, file).is_none()).map(table_name));
     let after = names(dir)?;
-    let mut left = before.intersection(&after);
-    let left = left.find(|name| !kept.contains(name.as_str()));
+    let left = before.intersection(&after).find(|name| !kept.contains(name.as_str()));
     Ok(left.cloned())
 }
 

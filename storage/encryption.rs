@@ -77,8 +77,7 @@ impl DiskEncryption {
             };
         }
         let disks = btrfs_disks(Path::new("/sys/fs/btrfs"), &disk).unwrap_or_else(|| vec![disk]);
-        let found = disks.iter().map(|disk| is_encrypted(disk, DEPTH_MAX));
-        let found: Option<Vec<bool>> = found.collect();
+        let found: Option<Vec<bool>> = disks.iter().map(|disk| is_encrypted(disk, DEPTH_MAX)).collect();
         Ok(match found.map(|found| !found.contains(&false)) {
             Some(true) => Self::Disk,
             Some(false) => Self::None,
@@ -113,8 +112,7 @@ fn btrfs_disks(file_systems: &Path, disk: &Path) -> Option<Vec<PathBuf>> {
     let mut file_systems = fs::read_dir(file_systems).ok()?.flatten();
     file_systems.find_map(|file_system| {
         let links = fs::read_dir(file_system.path().join("devices")).ok()?;
-        let disks = links.map(|link| link?.path().canonicalize());
-        let disks: Vec<PathBuf> = disks.collect::<io::Result<_>>().ok()?;
+        let disks: Vec<PathBuf> = links.map(|link| link?.path().canonicalize()).collect::<io::Result<_>>().ok()?;
         disks.contains(&disk).then_some(disks)
     })
 }
@@ -142,8 +140,7 @@ fn is_encrypted(disk: &Path, depth: usize) -> Option<bool> {
         return Some(true);
     }
     let below = fs::read_dir(disk.join("slaves")).into_iter().flatten();
-    let below = below.flatten().map(|entry| is_encrypted(&entry.path(), depth - 1));
-    let below: Vec<_> = below.collect();
+    let below: Vec<_> = below.flatten().map(|entry| is_encrypted(&entry.path(), depth - 1)).collect();
     Some(!below.is_empty() && below.into_iter().all(|found| found == Some(true)))
 }
 

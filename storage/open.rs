@@ -446,8 +446,7 @@ fn check(folder: &LockedFolder, access: EngineAccess) -> Result<OpenedFolder, Op
 
     let generation =
         Generation::of(Arc::clone(&database), record.number).ok_or(OpenError::MissingRecord { record: "tables" })?;
-    let applied = generation.latest().applied();
-    let applied = applied.map_err(|error| OpenError::Corrupt { reason: error.reason })?;
+    let applied = generation.latest().applied().map_err(|error| OpenError::Corrupt { reason: error.reason })?;
     let applied = applied.map(|applied| applied.index);
     let first = purged.as_ref().map_or(0, |purged| purged.index + 1);
     let next = check_end(&database, first, applied)?;
@@ -468,8 +467,7 @@ fn check(folder: &LockedFolder, access: EngineAccess) -> Result<OpenedFolder, Op
 fn check_synced(folder: &LockedFolder, recovered: u64) -> Result<Watermark, OpenError> {
     let path = folder.layout.watermark();
     let (watermark, synced) = Watermark::open(&path).map_err(OpenError::io(&path))?;
-    let synced = synced.ok_or(OpenError::WatermarkDamaged { path })?;
-    let synced = synced.max(folder.survey.synced);
+    let synced = synced.ok_or(OpenError::WatermarkDamaged { path })?.max(folder.survey.synced);
     match &folder.survey.damage {
         _ if synced <= recovered => Ok(watermark),
         None => Err(OpenError::SyncedWriteMissing { synced, recovered }),

@@ -83,8 +83,7 @@ impl LogSurvey {
 
     /// Prepares the files for RocksDB. Most damage needs no cut.
     pub(crate) fn cut(&self) -> io::Result<()> {
-        let mut cuts = self.cuts.iter();
-        cuts.try_for_each(|(path, len)| File::options().write(true).open(path)?.set_len(*len))
+        self.cuts.iter().try_for_each(|(path, len)| File::options().write(true).open(path)?.set_len(*len))
     }
 
     /// Cuts the files only while `read` runs.

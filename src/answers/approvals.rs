@@ -164,8 +164,7 @@ impl From<RuleVersion> for NamedRule {
 impl From<ApprovalView> for ApprovalDetails {
     fn from(view: ApprovalView) -> Self {
         let (status, withdrawn) = (view.status().into(), view.is_withdrawn());
-        let lapsed = view.lapsed.into_iter();
-        let lapsed = lapsed.map(|(agent, lapse)| (agent, lapse.into()));
+        let lapsed = view.lapsed.into_iter().map(|(agent, lapse)| (agent, lapse.into()));
         let frozen = view.record.frozen;
         let until = frozen.map_or(LedgerTime(0), |frozen| frozen.deadline);
         Self {

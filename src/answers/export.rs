@@ -48,8 +48,7 @@ pub struct Manifest(pub BTreeMap<String, Digest>);
 impl Manifest {
     /// The text, in the format of `sha256sum`.
     pub fn text(&self) -> String {
-        let lines = self.0.iter();
-        lines.map(|(name, digest)| format!("{digest}  {name}\n")).collect()
+        self.0.iter().map(|(name, digest)| format!("{digest}  {name}\n")).collect()
     }
 
     /// Accepts only the text that [`Self::text`] writes.

@@ -65,8 +65,7 @@ pub async fn pending(client: &Client, me: Option<&AgentId>) -> Result<Vec<Approv
 pub async fn read_all(client: &Client, selection: ApprovalSelection) -> Result<Vec<ApprovalWithJson>, ClientError> {
     let json = client.fetch_all(&selection.target().largest_pages()).await?;
     let json = json.into_iter().map(|json| {
-        let approval = serde_json::from_str(json.get());
-        let approval = approval.map_err(ClientError::context("the node's answer"))?;
+        let approval = serde_json::from_str(json.get()).map_err(ClientError::context("the node's answer"))?;
         Ok((json, approval))
     });
     json.collect()

@@ -72,14 +72,12 @@ impl CommandKeys {
         let rules = client.signing_rules().await?;
         let signer = match rules.has_committee {
             true => {
-                let signer = self.signer(agent.as_ref());
-                let signer = signer.or_else(|| self.default_registrar(command));
+                let signer = self.signer(agent.as_ref()).or_else(|| self.default_registrar(command));
                 Some(signer.ok_or_else(|| unsigned(command))?)
             }
             false => self.signer_without_committee(rules, agent, command)?,
         };
-        let signer = signer.map(|(by, file)| secret::read_key(&file).map(|key| (by, key)));
-        let signer = signer.transpose()?;
+        let signer = signer.map(|(by, file)| secret::read_key(&file).map(|key| (by, key))).transpose()?;
         Ok(CommandKey { rules, signer })
     }
 

@@ -15,8 +15,7 @@ pub async fn committee_of(client: &Client, trusted: Option<&Epochs>, epoch: u64)
         return Ok(known.committee.clone());
     }
     let committee = client.committee_of_epoch(epoch).await?;
-    let keys = committee.members.iter();
-    let keys = keys.map(|seat| *seat.public_key.public_key()).collect();
+    let keys = committee.members.iter().map(|seat| *seat.public_key.public_key()).collect();
     Committee::new(epoch, keys).map_err(ClientError::invalid)
 }
 

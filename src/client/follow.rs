@@ -84,8 +84,7 @@ impl<'c> EventFollower<'c> {
     /// Receives the next bytes. Returns false if the stream has ended, or if an event is too long.
     async fn read(&mut self) -> Result<bool, ClientError> {
         if self.stream.is_none() {
-            let target = FOLLOW.target().with("from", self.next);
-            let target = target.with_some("proposal", self.about.as_ref());
+            let target = FOLLOW.target().with("from", self.next).with_some("proposal", self.about.as_ref());
             let target = target.with_some("space", self.client.space());
             self.stream = Some(self.client.download(&target).await?);
         }

@@ -30,8 +30,7 @@ pub(crate) fn certificate_of(
         return Ok(None);
     };
     let body = body.ok_or("the certificate of the joint key is missing")?;
-    let certificate = body.certificate();
-    let certificate = certificate.ok_or("a signature under the joint key is malformed")?;
+    let certificate = body.certificate().ok_or("a signature under the joint key is malformed")?;
     match certificate.record.key() == key {
         true => Ok(Some(certificate)),
         false => Err("the terms name another joint key than its certificate"),

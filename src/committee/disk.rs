@@ -236,8 +236,7 @@ impl StoredKeySecret {
 
 /// The part of a joint key's id that differs between the keys of a cluster.
 fn joint_key_bytes(key: &JointKeyId) -> Vec<u8> {
-    let numbers = [key.incarnation, key.epoch, key.number];
-    let numbers = numbers.map(u64::to_be_bytes);
+    let numbers = [key.incarnation, key.epoch, key.number].map(u64::to_be_bytes);
     [numbers.as_flattened(), key.committee.as_bytes()].concat()
 }
 

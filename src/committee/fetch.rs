@@ -131,8 +131,7 @@ impl Fetcher {
     /// Answers a request to [`FETCH`].
     /// Fails if the request is malformed.
     pub fn answer(&self, request: &[u8]) -> Result<Bytes, PeerRefusal> {
-        let numbers = postcard::from_bytes(request);
-        let numbers = numbers.map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
+        let numbers = postcard::from_bytes(request).map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
         Ok(self.notice(&numbers))
     }
 

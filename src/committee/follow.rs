@@ -89,8 +89,7 @@ impl LedgerFollower {
     }
 
     pub(crate) fn count(&mut self, archive: &dyn Archive, ballots: &[AcceptedBallot]) -> Result<(), ArchiveError> {
-        let mut ballots = ballots.iter();
-        ballots.try_for_each(|ballot| self.counts.add(archive, ballot, self.last_read))
+        ballots.iter().try_for_each(|ballot| self.counts.add(archive, ballot, self.last_read))
     }
 
     pub(crate) const fn last_read(&self) -> Ordinal {

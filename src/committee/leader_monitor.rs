@@ -119,8 +119,7 @@ impl LeaderMonitor {
         if report.has_wrong_tables {
             return Some((leader, LeaderFault::WrongTables));
         }
-        let conduct = self.nodes.entry(leader.node);
-        let conduct = conduct.or_insert_with(|| LeaderConduct::new(now));
+        let conduct = self.nodes.entry(leader.node).or_insert_with(|| LeaderConduct::new(now));
         conduct.observe_timestamps(were_rejected, patience, now);
         conduct.observe_ballots(missing_since.is_some(), patience, now);
         conduct.overdue = report.overdue.map(|due| {

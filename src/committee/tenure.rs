@@ -24,7 +24,6 @@ impl Tenure {
 
     /// Returns for how long the node has led after this time.
     pub(crate) fn since(&self, time: Instant) -> Duration {
-        let periods = self.0.iter();
-        periods.map(|period| period.end.saturating_duration_since(period.start.max(time))).sum()
+        self.0.iter().map(|period| period.end.saturating_duration_since(period.start.max(time))).sum()
     }
 }

@@ -169,8 +169,7 @@ impl Config {
 
 /// Returns the digests of the certificates in a file such as `ca.pem`.
 pub fn certificate_digests(pem: &str) -> Vec<Digest> {
-    let certificates = pem.split("-----BEGIN CERTIFICATE-----").skip(1);
-    let certificates = certificates.filter_map(|rest| rest.split_once("-----END"));
+    let certificates = pem.split("-----BEGIN CERTIFICATE-----").skip(1).filter_map(|rest| rest.split_once("-----END"));
     certificates.map(|(base64, _)| Digest::of(base64.split_whitespace().collect::<String>())).collect()
 }
 
@@ -304,8 +303,7 @@ impl Inheritance {
     }
 
     fn majority(&self, key: &str) -> Option<&Value> {
-        let values = self.deciding.iter();
-        let values = values.filter_map(|report| report.settings.get(key));
+        let values = self.deciding.iter().filter_map(|report| report.settings.get(key));
         let count = |value: &Value| values.clone().filter(|other| *other == value).count();
         values.clone().find(|value| 2 * count(value) > self.deciding.len())
     }

@@ -94,8 +94,7 @@ impl FromStr for SshKey {
         let known = KEY_TYPES.into_iter().find(|(it, _)| Some(*it) == name);
         let (key_type, count) = known.ok_or(ParseSshKeyError::Type)?;
         let text = words.next().filter(|text| text.len() <= KEY_TEXT_LEN_MAX);
-        let blob = text.and_then(|text| STANDARD.decode(text).ok());
-        let blob = blob.ok_or(ParseSshKeyError::Damaged)?;
+        let blob = text.and_then(|text| STANDARD.decode(text).ok()).ok_or(ParseSshKeyError::Damaged)?;
         let (name, fields) = split_string(&blob).ok_or(ParseSshKeyError::Damaged)?;
         if name != key_type.as_bytes() || skip_strings(fields, count) != Some(&[]) {
             return Err(ParseSshKeyError::Damaged);
@@ -218,8 +217,7 @@ impl FileSignature<'_> {
             .raw(self.header())
             .signature(signature);
         let encoded = STANDARD.encode(wire.0);
-        let lines = encoded.as_bytes().chunks(ARMOR_WIDTH);
-        let lines: Vec<_> = lines.map(String::from_utf8_lossy).collect();
+        let lines: Vec<_> = encoded.as_bytes().chunks(ARMOR_WIDTH).map(String::from_utf8_lossy).collect();
         format!("-----BEGIN SSH SIGNATURE-----\n{}\n-----END SSH SIGNATURE-----", lines.join("\n"))
     }
 

@@ -183,8 +183,7 @@ async fn serve_requests(http: &Arc<HttpServer>, stream: TcpStream, stages: &Shut
     let io = TokioIo::new(io);
     match protocol {
         Protocol::Http1 => {
-            let connection = http.protocols.http1.serve_connection(io, service);
-            let connection = connection.with_upgrades();
+            let connection = http.protocols.http1.serve_connection(io, service).with_upgrades();
             let idle = stages.close_idle.cancelled();
             drive(connection, idle, http1::UpgradeableConnection::graceful_shutdown).await;
         }

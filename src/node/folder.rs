@@ -173,8 +173,7 @@ impl ClusterFolder {
         let mut register = Register::default();
         for id in self.node_ids()? {
             let config = self.read_node_config(id)?;
-            let founders = config.cluster.members.into_iter();
-            let founders = founders.map(|founder| (founder.id, founder.api_address));
+            let founders = config.cluster.members.into_iter().map(|founder| (founder.id, founder.api_address));
             register.plain_http = config.api.plain_http;
             let own = (id, config.api.listen.to_string());
             for (id, api_address) in std::iter::once(own).chain(founders) {
@@ -366,8 +365,7 @@ impl ClusterFolder {
         secret::create_folder(&self.operator())?;
         let registrar = new_key(&self.registrar_key())?;
         let administrators = self.administrator_keys(administrators);
-        let administrators = administrators.iter().map(|path| new_key(path));
-        let administrators = administrators.collect::<Result<Vec<_>, _>>()?;
+        let administrators = administrators.iter().map(|path| new_key(path)).collect::<Result<Vec<_>, _>>()?;
         let token = new_token()?;
         secret::create(&self.admin_token(), &token)?;
         let (seats, seat_keys) = seats(nodes)?;

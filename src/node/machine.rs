@@ -290,8 +290,7 @@ impl Machine for LedgerMachine {
             return Ok(None);
         };
         let (index, now) = (LogIndex(entry.position.index), LedgerTime(entry.stamp_ms));
-        let refusal = ledger.refusal_of(archive, index, now, &command);
-        let refusal = refusal.map_err(MachineError::new)?;
+        let refusal = ledger.refusal_of(archive, index, now, &command).map_err(MachineError::new)?;
         Ok(refusal.map(|answer| answer.encode().into()))
     }
 

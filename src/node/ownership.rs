@@ -78,8 +78,7 @@ fn give(path: &Path, user: u32, group: u32) -> io::Result<()> {
 }
 
 fn entries(dir: &Path) -> io::Result<Vec<PathBuf>> {
-    let paths = fs::read_dir(dir)?.map(|entry| Ok(entry?.path()));
-    let mut paths = paths.collect::<io::Result<Vec<_>>>()?;
+    let mut paths = fs::read_dir(dir)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
     paths.retain(|path| !path.ends_with("lost+found"));
     Ok(paths)
 }

@@ -87,8 +87,7 @@ impl<'a> Confirmations<'a> {
 
     /// The seats that have signed each other digest.
     fn others(&self) -> impl Iterator<Item = SeatSet> {
-        let signed = self.signed.iter();
-        signed.filter_map(|(digest, seats)| (*digest != self.subject.digest).then_some(*seats))
+        self.signed.iter().filter_map(|(digest, seats)| (*digest != self.subject.digest).then_some(*seats))
     }
 
     fn contradicting(&self) -> u8 {

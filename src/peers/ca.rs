@@ -131,8 +131,7 @@ impl Ca {
         let own = all.iter().find(|der| {
             TlsCertificate::parse(der).is_ok_and(|found| found.public_key() == key.subject_public_key_info())
         });
-        let first = own.or(all.first());
-        let first = first.ok_or_else(|| unreadable(pem::Error::NoItemsFound))?;
+        let first = own.or(all.first()).ok_or_else(|| unreadable(pem::Error::NoItemsFound))?;
         let certificate = TlsCertificate::parse(first)?;
         let name = certificate.name()?;
         let CertifiedName::Authority(cluster_id) = name else {

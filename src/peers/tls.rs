@@ -150,8 +150,7 @@ fn read_certificate(pem: &str, whose: &'static str) -> Result<CertificateDer<'st
 
 fn read_authorities(pem: &str) -> Result<Vec<CertificateDer<'static>>, CredentialsError> {
     let unreadable = |source| CredentialsError::CertificatePem { whose: "authority", source };
-    let all = CertificateDer::pem_slice_iter(pem.as_bytes());
-    let all: Vec<_> = all.collect::<Result<_, _>>().map_err(unreadable)?;
+    let all: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<_, _>>().map_err(unreadable)?;
     if all.is_empty() {
         return Err(unreadable(pem::Error::NoItemsFound));
     }

@@ -118,8 +118,7 @@ impl Snapshots {
     /// the log.
     pub(crate) fn is_log_held(&self) -> bool {
         let bounds = self.store.log_bounds();
-        let entries = bounds.first.zip(bounds.last);
-        let entries = entries.map_or(0, |(first, last)| last.saturating_sub(first));
+        let entries = bounds.first.zip(bounds.last).map_or(0, |(first, last)| last.saturating_sub(first));
         self.sending.load(Ordering::Relaxed) > 0 && entries < ENTRIES_HELD_MAX
     }
 

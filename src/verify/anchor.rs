@@ -90,8 +90,7 @@ impl Anchor {
     fn cosigned(&self, proof: &TlogProof) -> Result<(CheckpointBody, u64), AnchorFault> {
         let origin = format!("aegis/{}/incarnation/", self.list.cluster());
         let body = CheckpointBody::parse(proof.checkpoint.text()).ok();
-        let body = body.filter(|body| body.origin().starts_with(&origin));
-        let body = body.ok_or(AnchorFault::Checkpoint)?;
+        let body = body.filter(|body| body.origin().starts_with(&origin)).ok_or(AnchorFault::Checkpoint)?;
         let mut trusted = vec![self.list.clone()];
         let lists = proof.key_lists.iter();
         for next in lists.filter_map(|text| Self::parse(text.as_bytes())) {

@@ -21,8 +21,7 @@ pub fn verify_author(
     let statement = Jws::parse(&author.statement, Typ::PROPOSAL, STATEMENT_BYTES_MAX)?;
     statement.verify(author.key.public_key.public_key())?;
     let claims: ProposalClaims = statement.claims()?;
-    let agent = claims.sub.parse::<AgentId>().ok();
-    let agent = agent.filter(|agent| expected.is_none_or(|expected| expected == agent));
+    let agent = claims.sub.parse::<AgentId>().ok().filter(|agent| expected.is_none_or(|expected| expected == agent));
     let agent = agent.filter(|_| (claims.aud, claims.digest) == (genesis.cluster_id(), document));
     let agent = agent.ok_or(AuthorFault::OtherDocument)?;
     author.key.bound().verify_for(&agent, genesis)?;

@@ -78,8 +78,7 @@ impl BundleReader {
                 _ => push_item(&mut evidence, item.get()),
             },
         })?;
-        let head = bundle::Bundle::parse(text.as_bytes());
-        let mut head = head.map_err(BundleError::Form)?;
+        let mut head = bundle::Bundle::parse(text.as_bytes()).map_err(BundleError::Form)?;
         check_spelling(&text, &head)?;
         head.electorate.append(&mut electorate);
         head.evidence.append(&mut evidence);

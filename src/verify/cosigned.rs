@@ -60,8 +60,7 @@ pub fn verify_cosigned(epochs: &Epochs, incarnation: u64, text: &[u8]) -> Result
 }
 
 fn line_of<'n>(note: &'n Note, key: &NoteKey) -> Option<&'n SignatureLine> {
-    let mut lines = note.signatures().iter();
-    lines.find(|line| line.name() == key.name() && line.key_id() == key.id())
+    note.signatures().iter().find(|line| line.name() == key.name() && line.key_id() == key.id())
 }
 
 /// A cosignature begins with 4 bytes of the key's id, and 8 bytes of the time in Unix seconds.

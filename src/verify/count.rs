@@ -453,8 +453,8 @@ fn describe_winners(recounted: &Recounted) -> String {
 
 /// Checks that the round could close when it did.
 fn check_timing(checks: &mut Checks<'_>, recounted: &Recounted, statement: &Statement) -> Result<(), VerifyError> {
-    let timing = recounted.timing(statement).map_err(CheckFault::from);
-    let timing = timing.map_err(|fault| checks.fails("closing", fault))?;
+    let timing =
+        recounted.timing(statement).map_err(CheckFault::from).map_err(|fault| checks.fails("closing", fault))?;
     checks.holds(match timing {
         Timing::Deadline => "closing: the deadline had passed",
         Timing::LastCall => "closing: the last call had ended",

@@ -56,8 +56,7 @@ fn decrypt(
     epochs: &Epochs,
     recounted: Recounted,
 ) -> Result<Recounted, CheckFault> {
-    let joint_key = decryption.key_certificate.clone().certificate();
-    let joint_key = joint_key.ok_or(CheckFault::KeySignature)?;
+    let joint_key = decryption.key_certificate.clone().certificate().ok_or(CheckFault::KeySignature)?;
     let committee = &epochs.committee(joint_key.id.epoch)?.committee;
     let decryption = Decryption {
         joint_key,

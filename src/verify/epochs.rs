@@ -77,8 +77,7 @@ impl EpochCommittee {
     /// A committee that administrators have founded.
     fn founded_by(founding: Founding) -> Result<Self, EpochError> {
         let CommitteeRecord { epoch, since, seats } = founding.committee;
-        let names = founding.administrators.iter();
-        let names = names.map(|kid| format!("administrator {kid}"));
+        let names = founding.administrators.iter().map(|kid| format!("administrator {kid}"));
         let when = jiff::Timestamp::from_second(founding.iat).unwrap_or_default();
         let founded = format!("{}, signed at {when}", names.collect::<Vec<_>>().join(", "));
         Ok(Self { founded: Some(founded), ..Self::new(epoch, since, seats)? })

@@ -82,8 +82,7 @@ impl<'f> Findings<'f> {
     pub(crate) fn new(genesis: &'f Genesis, terms: &'f BundleTerms, evidence: &'f [BundleEvidence]) -> Self {
         let mut by_ballot: Vec<_> = (0..evidence.len()).collect();
         by_ballot.sort_by_key(|place| evidence[*place].ballot);
-        let known = evidence.iter();
-        let known = known.map(|piece| (piece.kind.as_str(), &piece.agent));
+        let known = evidence.iter().map(|piece| (piece.kind.as_str(), &piece.agent));
         Self { genesis, terms, evidence, by_ballot, known: known.collect(), shown: 0, fault: None, missing: None }
     }
 

@@ -184,10 +184,8 @@ impl ForkProof {
             let found = self.version.clone();
             return Err(ForkFault::Version { found });
         }
-        let committees = known.branch(&self.committee_changes);
-        let committees = committees.map_err(ForkFault::Committees)?;
-        let first = SignedHistory::new(committees, self.checkpoint.as_bytes());
-        let first = first.map_err(ForkFault::Checkpoint)?;
+        let committees = known.branch(&self.committee_changes).map_err(ForkFault::Committees)?;
+        let first = SignedHistory::new(committees, self.checkpoint.as_bytes()).map_err(ForkFault::Checkpoint)?;
         let other = self.other_text(known)?;
         let incarnation = first.checkpoint().incarnation;
         if other.incarnation() != incarnation {
@@ -207,8 +205,7 @@ impl ForkProof {
     }
 
     fn other_text(&self, known: &CommitteeChain) -> Result<OtherText, ForkFault> {
-        let committees = known.branch(&self.other_committee_changes);
-        let committees = committees.map_err(ForkFault::Committees)?;
+        let committees = known.branch(&self.other_committee_changes).map_err(ForkFault::Committees)?;
         match (&self.other_checkpoint, &self.other_certificate) {
             (Some(note), None) => SignedHistory::new(committees, note.as_bytes())
                 .map(OtherText::Checkpoint)
@@ -283,8 +280,7 @@ impl ForkSigners {
     fn new(committees: &CommitteeChain, epoch: u64, signers: &[(SeatNo, SeatName)]) -> Self {
         let epochs = committees.epochs();
         let signing = epochs.committee(epoch).expect("the signatures are verified");
-        let seats = signers.iter();
-        let seats = seats.filter_map(|(seat, _)| signing.seats.get(usize::from(seat.0)));
+        let seats = signers.iter().filter_map(|(seat, _)| signing.seats.get(usize::from(seat.0)));
         let lineage = (0..=epoch).rev().map_while(|it| epochs.committee(it).ok());
         Self {
             epoch,
@@ -307,8 +303,7 @@ impl fmt::Display for ForkSigners {
 }
 
 fn fork_id(incarnation: u64, signers: &[ForkSigners; 2]) -> Digest {
-    let committees = signers.iter().filter_map(|side| side.lineage.first());
-    let committees: BTreeSet<_> = committees.collect();
+    let committees: BTreeSet<_> = signers.iter().filter_map(|side| side.lineage.first()).collect();
     let hasher = Hasher::tagged("aegis/fork/1").u64(incarnation);
     committees.into_iter().fold(hasher, Hasher::digest).finish()
 }

@@ -27,8 +27,7 @@ impl DemandedRule {
     }
 
     fn rule_of<'p>(&self, proven: &'p ProvenBundle) -> Result<&'p NamedRule, RuleFault> {
-        let found = proven.approvers().and_then(|it| it.rule.as_ref());
-        let found = found.ok_or(RuleFault::NoRule)?;
+        let found = proven.approvers().and_then(|it| it.rule.as_ref()).ok_or(RuleFault::NoRule)?;
         let demanded = NamedRule {
             space: self.space.clone(),
             name: self.name.clone(),

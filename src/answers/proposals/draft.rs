@@ -93,8 +93,7 @@ impl ProposalDraft {
 
     /// The document without the author's space and without a salt.
     pub fn into_document(self) -> Value {
-        let kind = self.kind.as_deref();
-        let kind = kind.unwrap_or(ProposalType::Decision.as_str());
+        let kind = self.kind.as_deref().unwrap_or(ProposalType::Decision.as_str());
         let options = Some(self.options).filter(|options| !options.is_empty());
         let mut counting = self.counting.to_json();
         let mut threshold = self.threshold;
@@ -198,7 +197,6 @@ fn time(time: Timestamp) -> Value {
 }
 
 fn members<const N: usize>(members: [(&str, Option<Value>); N]) -> Map<String, Value> {
-    let members = members.into_iter();
-    let members = members.filter_map(|(name, value)| Some((name.to_owned(), value?)));
+    let members = members.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?)));
     members.collect()
 }

@@ -48,8 +48,7 @@ impl PlannedReview {
 impl ProposalCore {
     /// Returns an empty review if the author has planned none.
     pub fn review(&self) -> PlannedReview {
-        let metadata = self.metadata.as_ref();
-        let metadata = metadata.and_then(|it| serde_json::from_str(it.get()).ok());
+        let metadata = self.metadata.as_ref().and_then(|it| serde_json::from_str(it.get()).ok());
         metadata.map_or_else(PlannedReview::default, |it: ReviewMetadata| it.review)
     }
 

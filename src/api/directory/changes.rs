@@ -59,8 +59,7 @@ impl AgentChanges {
         let recent = self.lock();
         let recent = recent.as_ref().filter(|recent| recent.after <= after)?;
         let [first, end] = [after, until].map(|at| recent.agents.partition_point(|it| it.0 <= at));
-        let ids = recent.agents.range(first..end).map(|(_, id)| id);
-        let ids = ids.filter(|id| id.as_str().starts_with(id_prefix));
+        let ids = recent.agents.range(first..end).map(|(_, id)| id).filter(|id| id.as_str().starts_with(id_prefix));
         Some((ids.cloned().collect(), recent.until.clamp(after, until)))
     }
 

@@ -57,8 +57,7 @@ impl Namesakes {
 
     /// Whether a name looks like that of somebody else together with their distinction.
     fn imitates_label(&self, name: &str) -> bool {
-        let ends = name.char_indices().map(|(at, it)| at + it.len_utf8());
-        let mut ends = ends.rev().take(DISTINCTION_CHARS_MAX);
+        let mut ends = name.char_indices().map(|(at, it)| at + it.len_utf8()).rev().take(DISTINCTION_CHARS_MAX);
         ends.any(|end| self.labels.contains_key(&name[..end]))
     }
 }

@@ -54,8 +54,7 @@ impl RegisterRequest<'_> {
         let id = match (self.agent_id, &self.space) {
             (id, None) => id,
             (None, Some(name)) => {
-                let space = names.find(archive, name)?;
-                let space = space.ok_or_else(|| Problem::unknown_space(name))?;
+                let space = names.find(archive, name)?.ok_or_else(|| Problem::unknown_space(name))?;
                 Some(fresh_id(&space.id, request, &key)?)
             }
             (Some(_), Some(_)) => {

@@ -51,8 +51,7 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
 /// The arguments of an act that are sent in the request body.
 fn body_arguments(act: &'static OperationSpec) -> impl Iterator<Item = &'static Argument> {
     let in_path = act.subject().map(|argument| argument.name);
-    let arguments = act.arguments.iter();
-    arguments.filter(move |argument| Some(argument.name) != in_path)
+    act.arguments.iter().filter(move |argument| Some(argument.name) != in_path)
 }
 
 /// Carries out the act whose route this is.
@@ -87,8 +86,7 @@ async fn carry_out(call: &Call) -> HandlerResult {
     let name = act.name;
     let keys = public_keys(act, &members)?;
     members.extend(keys.iter().map(|(name, key)| ((*name).into(), &**key)));
-    let document = serde_json::to_string(&BTreeMap::from([(name, &members)]));
-    let document = document.expect("strings and JSON texts are JSON");
+    let document = serde_json::to_string(&BTreeMap::from([(name, &members)])).expect("strings and JSON texts are JSON");
     let act: Result<Act, _> = from_slice_strict(document.as_bytes(), limits(&document));
     let act = act.map_err(|error| in_body(error, name))?;
     let document = act.document();
@@ -123,8 +121,7 @@ fn check_names(act: &'static OperationSpec, members: &BodyMembers<'_>) -> Result
     let Some(unknown) = members.keys().find(|name| !is_known(name)) else {
         return Ok(());
     };
-    let known = body_arguments(act).map(|argument| argument.name).chain([SIGNATURE]);
-    let known = known.collect::<Vec<_>>().join("`, `");
+    let known = body_arguments(act).map(|argument| argument.name).chain([SIGNATURE]).collect::<Vec<_>>().join("`, `");
     let unknown: String = unknown.chars().take(80).collect();
     let reason = format!("unknown field; the known ones are `{known}`");
     Err(malformed(&unknown, &reason))

@@ -47,7 +47,6 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let advice = adviser.advise(no)?;
         Ok(advice.ok_or_else(|| Refusal::unknown_proposal(no))?)
     };
-    let advice = call.off_thread(view, advise).await;
-    let advice = advice.map_err(|problem| problem.at(index))?;
+    let advice = call.off_thread(view, advise).await.map_err(|problem| problem.at(index))?;
     Ok(left_out.add_to(Reply::json(&advice).at(index)))
 }

@@ -92,8 +92,7 @@ pub(super) async fn analyse<T: Serialize + Send + 'static>(
     mut parameters: Query<'_>,
     analysis: impl FnOnce(&NewestDecisions<'_>) -> Result<T, Problem> + Send + 'static,
 ) -> HandlerResult {
-    let count = number(&mut parameters, "proposals", 1..=PROPOSALS_MAX)?;
-    let count = count.unwrap_or(PROPOSALS_DEFAULT);
+    let count = number(&mut parameters, "proposals", 1..=PROPOSALS_MAX)?.unwrap_or(PROPOSALS_DEFAULT);
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
     let (caller, vote_cache) = (call.identity.holder(), call.service().vote_cache.clone());
@@ -109,8 +108,7 @@ pub(super) async fn analyse<T: Serialize + Send + 'static>(
 
 /// Reads the parameters that select the agents to compare.
 fn draw(parameters: &mut Query<'_>) -> Result<PanelCriteria, Problem> {
-    let answers_min = number(parameters, "min_answers", 0..=PROPOSALS_MAX)?;
-    let answers_min = answers_min.and_then(|found| u32::try_from(found).ok());
+    let answers_min = number(parameters, "min_answers", 0..=PROPOSALS_MAX)?.and_then(|found| u32::try_from(found).ok());
     let voters_max = number(parameters, "voters", 1..=VOTERS_MAX)?;
     let seed = parameters.take_parsed("seed", "a number below 2^32", |text| text.parse().ok())?;
     Ok(PanelCriteria {
@@ -246,8 +244,7 @@ pub(crate) async fn blocs(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn clusters(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let groups = number(&mut parameters, "groups", 1..=VOTERS_MAX)?;
-    let groups = groups.and_then(NonZeroUsize::new);
+    let groups = number(&mut parameters, "groups", 1..=VOTERS_MAX)?.and_then(NonZeroUsize::new);
     let groups = groups.unwrap_or(SummaryThresholds::default().groups);
     let draw = draw(&mut parameters)?;
     analyse(call, parameters, move |newest| {

@@ -163,8 +163,7 @@ async fn read_approval(
 ) -> Result<(ApprovalView, LogIndex), Problem> {
     let view = call.read(consistency).await?;
     require_ballots(&*view.archive, no)?;
-    let approval = query::approval(&*view.archive, no)?;
-    let approval = approval.ok_or_else(|| Refusal::unknown_proposal(no))?;
+    let approval = query::approval(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     Ok((approval, view.index))
 }
 

@@ -209,8 +209,7 @@ pub(crate) async fn proof(call: &Call) -> HandlerResult {
 
 fn inclusion(archive: &dyn Archive, entry: u64, size: u64) -> Result<InclusionProof, ArchiveError> {
     let found = query::audit(archive, entry, 1)?.items.into_iter().next();
-    let leaf = found.filter(|found| found.seq == entry);
-    let leaf = leaf.ok_or_else(|| missing_in_tree("entry", entry))?;
+    let leaf = found.filter(|found| found.seq == entry).ok_or_else(|| missing_in_tree("entry", entry))?;
     Ok(InclusionProof {
         entry,
         size,

@@ -532,8 +532,7 @@ fn ruling(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<BundleRuling
         return Ok(None);
     };
     let unreadable = |reason: String| ArchiveError { reason: format!("the ruling of closing {ordinal}: {reason}") };
-    let statement = ruling.statement;
-    let statement = statement.ok_or_else(|| unreadable("nobody has signed it".to_owned()))?;
+    let statement = ruling.statement.ok_or_else(|| unreadable("nobody has signed it".to_owned()))?;
     let order = CheckedOrder::parse(&statement).map_err(|error| unreadable(error.to_string()))?;
     let OrderAuthor::Agent(arbiter) = &order.signer else {
         return Err(unreadable("no agent has signed it".to_owned()));

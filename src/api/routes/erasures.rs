@@ -51,11 +51,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish()?;
     let no = call.erasure()?;
-    let members = call.backend().status().members.into_iter();
-    let members = members.map(|member| (member.id.0, member.name)).collect();
+    let members = call.backend().status().members.into_iter().map(|member| (member.id.0, member.name)).collect();
     let read = move |archive: &dyn Archive| {
-        let order = query::erasure(archive, no)?;
-        let order = order.ok_or_else(|| Problem::unknown_erasure(&no.to_string()))?;
+        let order = query::erasure(archive, no)?.ok_or_else(|| Problem::unknown_erasure(&no.to_string()))?;
         Ok(ErasureReceipt::read(archive, no, &order, members)?)
     };
     call.answer(consistency, read).await
@@ -72,8 +70,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn rules(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
-    let rules = query::retention_rules(&*view.archive)?.into_iter();
-    let rules = rules.map(RetentionRule::from).collect();
+    let rules = query::retention_rules(&*view.archive)?.into_iter().map(RetentionRule::from).collect();
     let mut ballots = Vec::new();
     BallotRetentionRecord::each(&*view.archive, &[], None, |_, retention| {
         ballots.push(retention.into());

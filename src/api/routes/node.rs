@@ -25,8 +25,7 @@ use crate::service::clock;
 const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
 
 fn silent_seats(call: &Call, seats: &[SeatRecord]) -> Vec<SeatName> {
-    let held = call.backend().seats_by_node().into_iter().map(|(_, seat)| seat);
-    let held: BTreeSet<_> = held.collect();
+    let held: BTreeSet<_> = call.backend().seats_by_node().into_iter().map(|(_, seat)| seat).collect();
     let silent = (0..).map(SeatNo).zip(seats).filter(|(seat, _)| !held.contains(seat));
     silent.map(|(_, seat)| seat.name.clone()).collect()
 }

@@ -62,8 +62,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         })?;
         let has_more = ids.len() > page.limit;
         ids.truncate(page.limit);
-        let records = ids.iter().map(|id| query::agent(members.archive, id));
-        let records = records.filter_map(Result::transpose);
+        let records = ids.iter().map(|id| query::agent(members.archive, id)).filter_map(Result::transpose);
         Ok(PersonList {
             people: members.describe(records.collect::<Result<_, _>>()?)?,
             total: total as u64,

@@ -68,8 +68,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
 /// The answer is cached, so it must depend on nothing but the view.
 async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, Problem> {
     let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
-    let frozen = proposal.record.frozen.as_ref();
-    let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal.record))?;
+    let frozen = proposal.record.frozen.as_ref().ok_or_else(|| Problem::not_open(&proposal.record))?;
     let document = query::parsed_document(&*view.archive, no)?;
     let round = query::round(&*view.archive, no, proposal.record.round)?;
     let ignored = query::ignored_delegations(&*view.archive, no)?;

@@ -55,8 +55,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     call.limit_to_space(&name);
     let names = Arc::clone(&call.service().space_names);
     let read = move |archive: &dyn Archive| {
-        let space = names.find(archive, &name)?;
-        let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
+        let space = names.find(archive, &name)?.ok_or_else(|| Problem::unknown_space(&name))?;
         let open = query::undecided(archive)?.remove(&space.id).unwrap_or(0);
         Ok(Space::read(archive, space, open, clock(archive)?)?)
     };

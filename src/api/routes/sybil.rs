@@ -70,8 +70,7 @@ pub(crate) async fn tipped(call: &Call) -> HandlerResult {
     let page = parameters.page::<ProposalNo>()?;
     let expected = format!("a list of up to {NAMED_AGENTS_MAX} agent ids");
     let agents = parameters.take_parsed("agents", &expected, |text| {
-        let agents = text.split(',').map(|id| id.parse().ok());
-        let agents: BTreeSet<AgentId> = agents.collect::<Option<_>>()?;
+        let agents: BTreeSet<AgentId> = text.split(',').map(|id| id.parse().ok()).collect::<Option<_>>()?;
         (agents.len() <= NAMED_AGENTS_MAX).then_some(agents)
     })?;
     let agents = agents.ok_or_else(|| Problem::invalid_query("`agents` is missing"))?;

@@ -126,11 +126,9 @@ struct CurrentRound<'a> {
 
 impl<'a> CurrentRound<'a> {
     fn read(archive: &'a dyn Archive, no: ProposalNo) -> Result<Self, Problem> {
-        let proposal = query::proposal(archive, no)?;
-        let proposal = proposal.ok_or_else(|| Refusal::unknown_proposal(no))?.record;
+        let proposal = query::proposal(archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?.record;
         require_ballots(archive, no)?;
-        let frozen = proposal.frozen.as_ref();
-        let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal))?;
+        let frozen = proposal.frozen.as_ref().ok_or_else(|| Problem::not_open(&proposal))?;
         Ok(Self { archive, last_counts: frozen.last_counts(), proposal, known: BTreeMap::new() })
     }
 

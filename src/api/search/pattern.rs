@@ -61,8 +61,7 @@ impl SearchPattern {
         }
         parts.retain(|part| !part.is_empty());
         let words = parts.iter().flat_map(|part| part.split(' '));
-        let longest_word = words.max_by_key(|word| word.len());
-        let longest_word = longest_word.ok_or(SearchPatternError::Empty)?.to_owned();
+        let longest_word = words.max_by_key(|word| word.len()).ok_or(SearchPatternError::Empty)?.to_owned();
         match parts.len() <= PARTS_MAX {
             true => Ok(Self { parts, longest_word }),
             false => Err(SearchPatternError::TooLong),
@@ -71,8 +70,7 @@ impl SearchPattern {
 
     /// Whether a text that is folded already contains all words and phrases.
     pub(crate) fn is_in(&self, folded: &str) -> bool {
-        let mut parts = self.parts.iter();
-        parts.all(|part| find_word(folded, part).is_some())
+        self.parts.iter().all(|part| find_word(folded, part).is_some())
     }
 
     /// Returns the place of the first word or phrase in a text that contains all of them.
@@ -186,8 +184,7 @@ fn folded_form(character: char) -> Cow<'static, str> {
 fn compute_folded_form(character: char) -> String {
     let mut form = String::new();
     // Upper case first, since some letters have several lower-case forms.
-    let upper = character.nfkd().filter(|part| !is_accent(*part));
-    let upper = upper.flat_map(char::to_uppercase);
+    let upper = character.nfkd().filter(|part| !is_accent(*part)).flat_map(char::to_uppercase);
     for letter in upper.flat_map(char::to_lowercase) {
         match plain_spelling(letter) {
             Some(plain) => form.push_str(plain),

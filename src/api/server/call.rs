@@ -230,8 +230,7 @@ impl Call {
         }
         let names = &self.service().space_names;
         names.update(&*view.archive)?;
-        let space = names.find(&*view.archive, name)?;
-        let space = space.filter(|space| read_access.sees(Some(space)));
+        let space = names.find(&*view.archive, name)?.filter(|space| read_access.sees(Some(space)));
         let unknown = || Problem::unknown_space(name);
         Ok(Some(space.ok_or_else(unknown)?.id))
     }
@@ -256,8 +255,7 @@ impl Call {
         read: impl FnOnce(&dyn Archive) -> Result<T, Problem> + Send + 'static,
     ) -> HandlerResult {
         let index = view.index;
-        let found = self.off_thread(view, read).await;
-        let found = found.map_err(|problem| problem.at(index))?;
+        let found = self.off_thread(view, read).await.map_err(|problem| problem.at(index))?;
         Ok(Reply::json(&found).at(index))
     }
 

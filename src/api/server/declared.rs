@@ -13,6 +13,5 @@ pub(crate) fn method_and_path(declared: &'static OperationSpec) -> (Method, &'st
 /// Finds the ledger's declaration of an operation. A batch has the declaration of its items.
 pub(crate) fn declared(method: &Method, path: &str) -> Option<&'static OperationSpec> {
     let path = path.strip_suffix("/batch").unwrap_or(path);
-    let mut declared = OPERATIONS.iter();
-    declared.find(|declared| declared.route() == (method.as_str(), path))
+    OPERATIONS.iter().find(|declared| declared.route() == (method.as_str(), path))
 }

@@ -164,8 +164,7 @@ impl BallotGroups {
         let index = answer.index;
         match answer.outcome {
             Ok(Receipt::Cast(receipts)) if receipts.len() == count => {
-                let receipts = receipts.into_iter();
-                receipts.map(|receipt| Ok((index, receipt))).collect()
+                receipts.into_iter().map(|receipt| Ok((index, receipt))).collect()
             }
             Ok(_) => failed(CastError::WrongReceipt),
             Err(refusal) => failed(CastError::Refused(refusal, index)),

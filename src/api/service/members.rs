@@ -132,8 +132,7 @@ impl Service {
         let Some((seat, left)) = seats_left_without(&backend.seats_by_node(), node, committee) else {
             return Ok(());
         };
-        let seat = record.seats.get(usize::from(seat.0));
-        let seat = seat.map_or("?", |seat| seat.name.as_str());
+        let seat = record.seats.get(usize::from(seat.0)).map_or("?", |seat| seat.name.as_str());
         Err(quorum_risk(format!(
             "the node holds the committee's seat {seat}. Without it, {left} of {} seats would be reachable, \
              and at least {} must be, so decisions would no longer be certified; give the seat a key on another \

@@ -102,8 +102,7 @@ impl Service {
         let agent = signer_of(&claims.sub)?;
         check_jti(&claims.jti)?;
         let signer = ClaimedSigner { agent, kid: *statement.kid() };
-        let key = self.signer_key(caller.identity, &signer).await?;
-        let key = key.known(&signer, Refusal::unknown_agent)?;
+        let key = self.signer_key(caller.identity, &signer).await?.known(&signer, Refusal::unknown_agent)?;
         let signatures = self.backend.signatures();
         let verified = statement.verify_with(&key, signatures);
         verified.map_err(bad_signature)?;

@@ -105,8 +105,7 @@ impl AdministratorToken {
     /// Also accepts the digest of a file with the token, to which an editor has added a line break.
     fn matches(&self, token: &str) -> bool {
         let spellings = [token.to_owned(), format!("{token}\n"), format!("{token}\r\n")];
-        let mut spellings = spellings.map(Zeroizing::new).into_iter();
-        spellings.any(|text| is_equal(&Digest::of(text.as_bytes()), &self.0))
+        spellings.map(Zeroizing::new).into_iter().any(|text| is_equal(&Digest::of(text.as_bytes()), &self.0))
     }
 }
 

@@ -353,10 +353,8 @@ impl Flags {
 
     fn document(&self, election: &ElectionFlags, settings: DraftSettings) -> Result<String, Failure> {
         let title = self.title.clone().unwrap_or_default();
-        let content = self.content.as_deref();
-        let content = content.map(|content| json_flag("content", content));
-        let groups = Some(&self.group).filter(|groups| !groups.is_empty());
-        let groups = groups.map(|groups| Ok(json!({"groups": groups})));
+        let content = self.content.as_deref().map(|content| json_flag("content", content));
+        let groups = Some(&self.group).filter(|groups| !groups.is_empty()).map(|groups| Ok(json!({"groups": groups})));
         let electorate = self.electorate.as_deref().map(parse_electorate).or(groups);
         let mut draft = ProposalDraft {
             description: self.description.clone().unwrap_or_else(|| title.clone()),

@@ -153,8 +153,7 @@ pub(crate) struct ChatModel {
 
 impl ChatModel {
     pub(crate) fn new(url: &Url, name: &str, api_key_file: Option<&Path>, patience: Duration) -> Result<Self, Failure> {
-        let http = client_of_others(url, patience);
-        let http = http.map_err(Failure::context("cannot set up the HTTP client"))?;
+        let http = client_of_others(url, patience).map_err(Failure::context("cannot set up the HTTP client"))?;
         let token = api_key_file.map(secret::read).transpose();
         Ok(Self {
             http,
@@ -215,8 +214,7 @@ impl ChatModel {
         }
         let response = request.send().await.map_err(|error| self.away(error))?;
         let (status, retry_after) = (response.status(), retry_after(response.headers()));
-        let answer = read_within(response, ANSWER_BYTES_MAX).await;
-        let answer = answer.map_err(|error| self.away(error))?;
+        let answer = read_within(response, ANSWER_BYTES_MAX).await.map_err(|error| self.away(error))?;
         let answer = answer.ok_or(ModelError::TooLong)?;
         if status.is_success() {
             return Ok(answer);

@@ -32,8 +32,7 @@ impl Electors {
         if proposal.status != Status::Voting || !is_small {
             return Ok(Self::default());
         }
-        let votes = client.votes(id).await?.into_iter();
-        let votes = votes.filter(|vote| vote.round == state.round);
+        let votes = client.votes(id).await?.into_iter().filter(|vote| vote.round == state.round);
         Ok(Self { all: client.electorate(id).await?, voters: votes.map(|vote| vote.voter).collect() })
     }
 
@@ -117,8 +116,7 @@ async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<(String, boo
 /// Joins the first names, and adds the number of the others.
 pub(crate) fn shown(names: impl Iterator<Item = String>) -> Option<String> {
     let names: Vec<String> = names.collect();
-    let first = names.iter().take(NAMES_SHOWN).cloned().collect::<Vec<_>>();
-    let first = first.join(", ");
+    let first = names.iter().take(NAMES_SHOWN).cloned().collect::<Vec<_>>().join(", ");
     match names.len().saturating_sub(NAMES_SHOWN) {
         _ if names.is_empty() => None,
         0 => Some(first),

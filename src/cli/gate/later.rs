@@ -48,8 +48,7 @@ pub(super) async fn resume(context: &mut Context<'_>, args: &GateArgs, file: &Pa
     let trust = files.begin(&client).await.map_err(unanswered)?;
     let origin = ticket.check_origin(&ticketed, &client, args.requester());
     origin.await.map_err(unanswered)?;
-    let action = current_folder().and_then(|folder| Ok(ticket.action(&ticketed, &folder)?));
-    let action = action.map_err(in_doubt)?;
+    let action = current_folder().and_then(|folder| Ok(ticket.action(&ticketed, &folder)?)).map_err(in_doubt)?;
     let id = ticketed.id;
     let pending = PendingApproval {
         id,

@@ -44,8 +44,7 @@ pub(super) async fn run(
     action: &Action,
     stop: &mut StopSignals,
 ) -> Result<(), Failure> {
-    let ended = action.run(async || stop.terminated().await).await;
-    let ended = ended.map_err(Failure::from);
+    let ended = action.run(async || stop.terminated().await).await.map_err(Failure::from);
     let is_done = matches!(ended, Ok(FinishedCommand { code: 0, .. }));
     let report = match &ended {
         Ok(ended) => ended.to_string(),

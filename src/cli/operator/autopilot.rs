@@ -53,8 +53,7 @@ fn render(autopilot: &AutopilotStatus, add_standby: RemedyCommand<'_>, paste: Pa
             .to_owned(),
     });
     if !autopilot.differing.is_empty() {
-        let nodes = autopilot.differing.iter().map(|node| format!("node {node}"));
-        let nodes: Vec<_> = nodes.collect();
+        let nodes: Vec<_> = autopilot.differing.iter().map(|node| format!("node {node}")).collect();
         lines
             .push(format!("`autopilot.replace` has another value on {}; use the same on all nodes.", nodes.join(", ")));
     }
@@ -86,8 +85,7 @@ fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus, paste: Paste<'_>) -> S
 }
 
 fn standby(standby: &Standby) -> String {
-    let zone = standby.zone.as_deref();
-    let zone = zone.map_or(String::new(), |zone| format!(" in zone {}", plain(zone)));
+    let zone = standby.zone.as_deref().map_or(String::new(), |zone| format!(" in zone {}", plain(zone)));
     let state = if standby.ready { "ready" } else { "not ready" };
     format!("node {}{zone} ({state})", standby.node)
 }

@@ -225,16 +225,14 @@ fn seats(committee: &CommitteeOverview, status: &ClusterStatus) -> TextTable {
             None => members.find(|member| member.name == seat.name.as_str() && !is_held(member)),
         }
     };
-    let newest = committee.members.iter().filter_map(|seat| seat.committed);
-    let newest = newest.max().unwrap_or(0);
+    let newest = committee.members.iter().filter_map(|seat| seat.committed).max().unwrap_or(0);
     let holders: Vec<_> = committee.members.iter().map(holder).collect();
     let mut nodes = committee.members.iter().map(|seat| seat.node);
     let is_trial = committee.members.len() > 1
         && nodes.next().flatten().is_some_and(|first| nodes.all(|node| node == Some(first)));
     let on_nodes = !is_trial && holders.iter().any(Option::is_some);
     let headings = [">SEAT", "NAME", ">COMMITTED", ">LAG", "KEY"];
-    let of_nodes = [">NODE", "ROLE", "STATE", ">NODE LAG"];
-    let of_nodes = of_nodes.into_iter().filter(|_| on_nodes);
+    let of_nodes = [">NODE", "ROLE", "STATE", ">NODE LAG"].into_iter().filter(|_| on_nodes);
     let mut table = TextTable::new(&headings.into_iter().chain(of_nodes).collect::<Vec<_>>());
     let dash = || "-".to_owned();
     let shown = |number: Option<u64>| number.map_or_else(dash, |number| number.to_string());

@@ -37,8 +37,7 @@ fn check(comparison: &TablesComparison) -> Result<(), Failure> {
         let failure = Failure::say(Exit::Negative, alarm.problem());
         return Err(failure.advise(alarm.remedy.unwrap_or_default()));
     }
-    let missing = comparison.nodes.iter().filter(|node| node.digest.is_none());
-    let missing: Vec<_> = missing.map(|node| node.id).collect();
+    let missing: Vec<_> = comparison.nodes.iter().filter(|node| node.digest.is_none()).map(|node| node.id).collect();
     if missing.is_empty() {
         return Ok(());
     }

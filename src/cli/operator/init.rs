@@ -204,17 +204,14 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     }));
     let what = "another administrator's key; give it to them, and keep no copy";
     files.extend(administrators.map(|other| (other, what)));
-    let files = files.into_iter();
-    let files = files.map(|(path, what)| (path, what.to_owned()));
+    let files = files.into_iter().map(|(path, what)| (path, what.to_owned()));
     let nodes = plan.iter().filter(|node| folder.node(node.id).exists()).map(|node| {
         let part = if node.is_witness() { ", a witness" } else { "" };
         let what = format!("node {}{part}; move it to {}", node.id, node.host);
         (folder.node(node.id), what)
     });
-    let rows = files.chain(nodes);
-    let rows: Vec<_> = rows.map(|(path, what)| (path.display().to_string(), what)).collect();
-    let width = rows.iter().map(|(path, _)| path.chars().count()).max();
-    let width = width.unwrap_or(0);
+    let rows: Vec<_> = files.chain(nodes).map(|(path, what)| (path.display().to_string(), what)).collect();
+    let width = rows.iter().map(|(path, _)| path.chars().count()).max().unwrap_or(0);
     for (path, what) in rows {
         console.line(format_args!("  {path:<width$}  {what}"));
     }

@@ -115,8 +115,7 @@ async fn serve(context: &mut Context<'_>, config: &NotifyConfig, supervision: &S
 
 fn status(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failure> {
     let webhooks = WebhookSubscription::all(config)?;
-    let webhooks = webhooks.iter().map(WebhookSubscription::status);
-    let webhooks = webhooks.collect::<Result<Vec<_>, _>>()?;
+    let webhooks = webhooks.iter().map(WebhookSubscription::status).collect::<Result<Vec<_>, _>>()?;
     let key = webhooks.last().map(|webhook| &webhook.public_key);
     let rows: Vec<_> = webhooks.iter().map(status_json).collect();
     let status = json!({"webhooks": rows, "public_key": key});
@@ -149,8 +148,7 @@ const fn state(webhook: &WebhookStatus) -> &'static str {
 }
 
 fn status_json(webhook: &WebhookStatus) -> Value {
-    let refused = webhook.refused.iter();
-    let refused = refused.map(|(at, reason)| json!({"event": at.to_string(), "reason": reason}));
+    let refused = webhook.refused.iter().map(|(at, reason)| json!({"event": at.to_string(), "reason": reason}));
     json!({
         "webhook": webhook.name.as_str(),
         "state": state(webhook),

@@ -37,8 +37,7 @@ pub(super) async fn run(
             }
         }
     }
-    let host = api_address.rsplit_once(':').map_or(&**api_address, |(host, _)| host);
-    let host = host.trim_matches(['[', ']']);
+    let host = api_address.rsplit_once(':').map_or(&**api_address, |(host, _)| host).trim_matches(['[', ']']);
     let words = format!(
         "The other nodes now connect to node {id} at {}.\nIf its certificate does not name {host} yet, \
          run: aegis init --renew {id} --host {host}",

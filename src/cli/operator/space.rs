@@ -323,8 +323,7 @@ async fn is_last_owner(client: &Client, agent: &AgentId) -> Result<bool, Failure
     if !is_owner(&client.agent(agent).await?.value) {
         return Ok(false);
     }
-    let others = client.agents().await?.into_iter();
-    let mut others = others.filter(|one| one.agent_id != *agent && is_owner(one));
+    let mut others = client.agents().await?.into_iter().filter(|one| one.agent_id != *agent && is_owner(one));
     Ok(!others.any(|one| one.agent_id.space() == agent.space()))
 }
 

@@ -46,8 +46,7 @@ impl Succession<'_> {
         };
         let left_out = known.left_out(|old| {
             let mut successors = nodes.iter();
-            let successor = successors.find(|node| self.predecessors.get(&node.id) == Some(&old));
-            let successor = successor.unwrap_or(first);
+            let successor = successors.find(|node| self.predecessors.get(&node.id) == Some(&old)).unwrap_or(first);
             let member = self.members.iter().find(|member| member.id == old);
             let place = member.and_then(|it| NodePlan::at(old, &it.api_address, Some(&it.peer_address)));
             let expected = NodePlan {
@@ -109,8 +108,7 @@ impl TakenSettings {
 
     /// Writes the report. With `-o json` it writes only the warnings, to standard error.
     pub(crate) fn show(&self, context: &mut Context<'_>) {
-        let warnings = self.warnings.iter().map(|it| format!("WARNING: {it}"));
-        let mut warnings = warnings.collect::<Vec<_>>();
+        let mut warnings = self.warnings.iter().map(|it| format!("WARNING: {it}")).collect::<Vec<_>>();
         if context.wants_json() {
             warnings.iter().for_each(|it| context.console.note(it));
         }

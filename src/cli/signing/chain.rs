@@ -164,11 +164,9 @@ impl Chain {
             Failure::context("cannot reach the chain at --rpc")(error.without_url()).ending(Exit::Unreachable)
         };
         let request = json!({"jsonrpc": "2.0", "id": 1, "method": method, "params": params});
-        let response = self.http.post(self.url.clone()).json(&request).send();
-        let response = response.await.map_err(unreachable)?;
+        let response = self.http.post(self.url.clone()).json(&request).send().await.map_err(unreachable)?;
         let status = response.status();
-        let body = read_within(response, ANSWER_LEN_MAX).await.map_err(unreachable)?;
-        let body = body.unwrap_or_default();
+        let body = read_within(response, ANSWER_LEN_MAX).await.map_err(unreachable)?.unwrap_or_default();
         let answer: Value = serde_json::from_slice(&body).unwrap_or_default();
         let result = answer["result"].as_str().map(str::to_owned);
         Ok(result.ok_or_else(|| match status.is_success() {

@@ -226,8 +226,7 @@ pub(super) fn seat_addresses(answer: &SignerAnswer) -> Result<Vec<Address>, Stri
     let seats = || answer.addresses.iter();
     let addresses: Option<_> = seats().map(|seat| seat.address).collect();
     addresses.ok_or_else(|| {
-        let missing = seats().filter(|seat| seat.address.is_none());
-        let missing: Vec<_> = missing.map(|seat| &seat.seat).collect();
+        let missing: Vec<_> = seats().filter(|seat| seat.address.is_none()).map(|seat| &seat.seat).collect();
         format!("these seats have not published their addresses yet: {}", listed(&missing))
     })
 }

@@ -14,10 +14,8 @@ impl WantedOwners<'_> {
     /// Returns the next change, or `None` if none is needed. The threshold changes with the last step, so that the
     /// seats can sign each step before it.
     pub(super) fn next_change(&self, owners: &[Address], threshold: u8) -> Option<OwnerChange> {
-        let missing = self.seats.iter().filter(|seat| !owners.contains(seat));
-        let missing: Vec<_> = missing.copied().collect();
-        let stale = owners.iter().filter(|owner| self.former.contains(owner));
-        let stale: Vec<_> = stale.copied().collect();
+        let missing: Vec<_> = self.seats.iter().filter(|seat| !owners.contains(seat)).copied().collect();
+        let stale: Vec<_> = owners.iter().filter(|owner| self.former.contains(owner)).copied().collect();
         let before = |old| owners.iter().copied().take_while(|it| *it != old).last();
         let wanted = self.threshold(owners, threshold);
         let next_threshold = match missing.len() + stale.len() {

@@ -125,8 +125,7 @@ impl RequestArgs {
     }
 
     fn ssh(&self, settings: &SshSettings) -> Result<PreparedRequest, Failure> {
-        let path = self.input.as_ref();
-        let path = path.ok_or_else(|| missing("your public key, like ~/.ssh/id_ed25519.pub"))?;
+        let path = self.input.as_ref().ok_or_else(|| missing("your public key, like ~/.ssh/id_ed25519.pub"))?;
         let public_key = text_file::read(path, KEY_FILE_BYTES_MAX)?.parse::<SshKey>();
         let public_key = public_key
             .map_err(|error| Failure::context(path.display())(error).advise("name the file that ends with .pub"))?;

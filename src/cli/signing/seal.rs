@@ -239,8 +239,7 @@ impl AskedSignature {
     }
 
     fn resume_command(&self) -> String {
-        let out = self.out.as_ref().map(|out| word(&out.to_string_lossy().into()));
-        let out = out.map(|out| format!(" --out {out}"));
+        let out = self.out.as_ref().map(|out| word(&out.to_string_lossy().into())).map(|out| format!(" --out {out}"));
         format!("aegis signer request --resume {}{}", self.id, out.unwrap_or_default())
     }
 

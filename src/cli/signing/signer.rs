@@ -82,8 +82,7 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
     let definition = DecidingSigner::of(context, client, name, &answer).await?.definition;
     let mut facts = definition_facts(&definition);
     let mut add = |name: &str, value: String| facts.push((Text::untranslated(name), Text::untranslated(value)));
-    let absent = definition.people.iter().filter(|id| answer.voters.binary_search(id).is_err());
-    let absent: Vec<_> = absent.collect();
+    let absent: Vec<_> = definition.people.iter().filter(|id| answer.voters.binary_search(id).is_err()).collect();
     if !absent.is_empty() {
         add("cannot vote", listed(&absent));
     }

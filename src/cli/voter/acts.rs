@@ -153,8 +153,7 @@ fn revoked(scope: DelegationScope, standing: &[Delegation]) -> String {
         let delegate = &delegation.to;
         return format!("{scope}: {delegate} no longer votes for you on new proposals. {OPEN_VOTES}");
     }
-    let others = standing.iter();
-    let others = others.map(|delegation| format!("{} to {}", delegation.scope, delegation.to));
+    let others = standing.iter().map(|delegation| format!("{} to {}", delegation.scope, delegation.to));
     let others = others.collect::<Vec<_>>().join(", ");
     match others.is_empty() {
         true => "you have no delegations".to_owned(),
@@ -165,9 +164,7 @@ fn revoked(scope: DelegationScope, standing: &[Delegation]) -> String {
 }
 
 fn all_revoked(standing: &[Delegation]) -> String {
-    let delegates = standing.iter();
-    let delegates = delegates.map(|one| plain(&format!("{}: {}", one.scope, one.to)));
-    let delegates: Vec<_> = delegates.collect();
+    let delegates: Vec<_> = standing.iter().map(|one| plain(&format!("{}: {}", one.scope, one.to))).collect();
     match delegates.is_empty() {
         true => "you have no delegations".to_owned(),
         false => {

@@ -137,8 +137,7 @@ async fn list_all(context: &mut Context<'_>, client: &Client, me: Option<&AgentI
     }
     let query = ProposalQuery::of_type(ProposalType::Approval);
     let statuses = client.all_proposals(&query).await?.into_iter();
-    let statuses = statuses.filter_map(|one| Some((one.proposal_id, one.status.known()?)));
-    let statuses: BTreeMap<_, _> = statuses.collect();
+    let statuses: BTreeMap<_, _> = statuses.filter_map(|one| Some((one.proposal_id, one.status.known()?))).collect();
     let mut table = TextTable::new(&["APPROVAL", "RESULT", "APPROVED", "REQUESTER", "TITLE (BY THE REQUESTER)"]);
     for (_, approval) in &all {
         let result = match approval.status.known() {

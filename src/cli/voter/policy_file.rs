@@ -38,8 +38,7 @@ pub(crate) fn parse(text: &str) -> Result<Policy, JsonError> {
     let limits = JsonLimits { bytes: BYTES_MAX, ..JsonLimits::default() };
     let members: BTreeMap<Cow<'_, str>, &RawValue> = from_slice_strict(text.as_bytes(), limits)?;
     let start_of = |value: &str| value.as_ptr().addr().saturating_sub(text.as_ptr().addr());
-    let members = members.iter().map(|(name, value)| (name, value.get()));
-    let mut members: Vec<_> = members.collect();
+    let mut members: Vec<_> = members.iter().map(|(name, value)| (name, value.get())).collect();
     // Begins with the last field, so that the positions of the others stay valid.
     members.sort_by_key(|(_, value)| Reverse(start_of(value)));
     let mut policy = text.to_owned();

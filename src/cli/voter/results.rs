@@ -83,8 +83,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result
 impl ResultSheetData {
     async fn fetch(client: &Client, results: ProposalResults) -> Result<Self, Failure> {
         let id = *results.proposal_id;
-        let options = results.options_result();
-        let options = options.map_err(Failure::context("the node's answer"))?;
+        let options = results.options_result().map_err(Failure::context("the node's answer"))?;
         let text = client.proposal(id).await?.value;
         let electors = Electors::fetch(client, &text).await?;
         let evidence = match results.results.excluded {
@@ -135,8 +134,7 @@ impl ResultSheetData {
             self.waits(now),
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
-        let bodies = bodies::table(&self.bodies, text);
-        let bodies = bodies.map_or_else(String::new, |table| format!("{table}\n\n"));
+        let bodies = bodies::table(&self.bodies, text).map_or_else(String::new, |table| format!("{table}\n\n"));
         format!("{head}\n\n{counted}\n\n{bodies}{}", details.join("\n"))
     }
 

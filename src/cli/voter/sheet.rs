@@ -13,8 +13,7 @@ const WIDTH_MAX: usize = 100;
 pub(crate) fn render<'n>(count: &OptionCount, names: impl Into<OptionNames<'n>>) -> String {
     let sheet = count.sheet(names);
     let mut text = Grid(&sheet.table).to_string();
-    let stages = (1_u32..).zip(&sheet.stages);
-    let stages = stages.map(|(number, stage)| format!("Stage {number}: {stage}"));
+    let stages = (1_u32..).zip(&sheet.stages).map(|(number, stage)| format!("Stage {number}: {stage}"));
     for note in stages.chain(sheet.notes.iter().map(Text::to_string)) {
         writeln!(text, "{note}").expect("writing to a string cannot fail");
     }

@@ -118,8 +118,7 @@ fn render(
     }
     described.doubts.iter().for_each(|doubt| put("warning", doubt));
     for option in text.options() {
-        let label = labels.label(option.id());
-        let label = label.map_or_else(String::new, |label| format!("  {}", plain(label)));
+        let label = labels.label(option.id()).map_or_else(String::new, |label| format!("  {}", plain(label)));
         match option {
             DocumentOption::Named(id) => put("option", &format!("{id}{label}")),
             DocumentOption::Costly { id, cost } => put("option", &format!("{id}{label}, costs {cost}")),

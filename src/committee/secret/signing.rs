@@ -293,16 +293,14 @@ impl SeatView<'_> {
         let Some((dealt, record)) = dealt else {
             return Ok(None);
         };
-        let share = dealt.share(turn.seat, &self.secrets.stored(&id)?.secret);
-        let share = share.map_err(CannotContribute::from)?;
+        let share = dealt.share(turn.seat, &self.secrets.stored(&id)?.secret).map_err(CannotContribute::from)?;
         Ok(Some(HeldShare { id, share, record }))
     }
 
     /// Builds the message of a task from certified decisions.
     fn message(&self, task: &SigningTask, joint_key: Option<JointKey>) -> Result<VerifiedMessage, CannotSign> {
         let verifier = self.verifier()?.ok_or(CannotSign::UnprovenCommittee)?;
-        let verified = verifier.message(task, joint_key)?;
-        let verified = verified.map_err(CannotSign::Unverified)?;
+        let verified = verifier.message(task, joint_key)?.map_err(CannotSign::Unverified)?;
         if !self.accepts_foundings(&verified.definition.signer, joint_key)? {
             return Err(CannotSign::Founded);
         }

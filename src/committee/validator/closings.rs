@@ -50,8 +50,7 @@ impl ValidatorLoop {
                 session.early.insert(ordinal);
             }
             let ballot = omitted(&self.held, view, genesis, ordinal, ballots)?;
-            let reason = ballot.map(|ballot| ballot.jws.as_str());
-            let reason = reason.or(time.cuts_vote_short.then_some(CUT_SHORT));
+            let reason = ballot.map(|ballot| ballot.jws.as_str()).or(time.cuts_vote_short.then_some(CUT_SHORT));
             if let Some(reason) = reason {
                 let until = (!time.is_early).then(|| Instant::now() + OBJECTION_WITHDRAWN_AFTER);
                 session.object(request.clone(), reason, until)?;

@@ -56,8 +56,7 @@ impl ValidatorLoop {
             published: PublishedHead::new(&session.scope, record, session.committee.seats().quorum()),
             submission: None,
         });
-        let cosigners = record.seats.iter().map(|it| keys.cosigner(cluster, it));
-        let cosigners: Vec<_> = cosigners.collect();
+        let cosigners: Vec<_> = record.seats.iter().map(|it| keys.cosigner(cluster, it)).collect();
         if cosigners != seat.cosigners {
             seat.cosigners = cosigners;
             session.sign_head_at = now;

@@ -146,8 +146,7 @@ pub struct OwnerSignature {
 impl OwnerSignature {
     /// Returns the account that has signed `hash`. A signature of another hash yields an unrelated address.
     pub fn recover(&self, hash: &Word) -> Option<Address> {
-        let signature = Signature::from_scalars(self.r, self.s).ok();
-        let signature = signature.filter(|it| it.normalize_s() == *it)?;
+        let signature = Signature::from_scalars(self.r, self.s).ok().filter(|it| it.normalize_s() == *it)?;
         let recovery = RecoveryId::new(self.is_y_odd, false);
         let key = VerifyingKey::recover_from_prehash(hash, &signature, recovery).ok()?;
         Some(Address::of(&key))

@@ -65,8 +65,7 @@ impl PointCache {
 }
 
 fn checked_point(key: &KeyBytes) -> Result<EdwardsPoint, PublicKeyError> {
-    let point = CompressedEdwardsY(*key).decompress();
-    let point = point.ok_or(PublicKeyError::NotOnCurve)?;
+    let point = CompressedEdwardsY(*key).decompress().ok_or(PublicKeyError::NotOnCurve)?;
     if point.compress().as_bytes() != key {
         return Err(PublicKeyError::NotCanonical);
     }

@@ -32,8 +32,7 @@ pub fn verify_inclusion(
     proof: &[Digest],
     root: &Digest,
 ) -> Result<(), ProofError> {
-    let last = size.checked_sub(1).filter(|last| index <= *last);
-    let last = last.ok_or(ProofError::NoSuchLeaf { index, size })?;
+    let last = size.checked_sub(1).filter(|last| index <= *last).ok_or(ProofError::NoSuchLeaf { index, size })?;
     let mut climb = Climb { index, last };
     let mut hash = *leaf_hash;
     for sibling in proof {

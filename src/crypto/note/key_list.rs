@@ -99,8 +99,7 @@ impl fmt::Display for KeyList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "aegis/{}/post-quantum-keys", self.cluster)?;
         writeln!(f, "epoch {}\nquorum {}", self.epoch, self.quorum)?;
-        let mut cosigners = self.cosigners.iter();
-        cosigners.try_for_each(|cosigner| writeln!(f, "{}", cosigner.vkey()))
+        self.cosigners.iter().try_for_each(|cosigner| writeln!(f, "{}", cosigner.vkey()))
     }
 }
 

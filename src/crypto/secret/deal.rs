@@ -231,8 +231,7 @@ impl Proof {
 }
 
 fn challenge(setup: &KeySetup, contents: &Contents, commitments: [RistrettoPoint; 2]) -> Scalar {
-    let masked_shares = contents.masked_shares.iter();
-    let masked_shares: Vec<u8> = masked_shares.flat_map(|share| share.0.to_bytes()).collect();
+    let masked_shares: Vec<u8> = contents.masked_shares.iter().flat_map(|share| share.0.to_bytes()).collect();
     ScalarHasher::tagged("aegis/joint-key/deal/1")
         .digest(setup.digest())
         .u8(contents.dealer.0)

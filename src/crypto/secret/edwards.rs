@@ -14,8 +14,7 @@ use num_bigint::BigUint;
 pub(super) fn to_edwards(point: &RistrettoPoint) -> EdwardsPoint {
     let prime = (BigUint::from(1_u8) << 255_u8) - 19_u8;
     let square = BigUint::from_bytes_le(point.compress().as_bytes()).pow(2) % &prime;
-    let inverse = (&square + 1_u8).modinv(&prime);
-    let inverse = inverse.expect("no valid encoding is a square root of -1");
+    let inverse = (&square + 1_u8).modinv(&prime).expect("no valid encoding is a square root of -1");
     let y = (&prime + 1_u8 - square) * inverse % &prime;
     let mut bytes = [0; 32];
     for (byte, digit) in bytes.iter_mut().zip(y.to_bytes_le()) {

@@ -196,8 +196,7 @@ impl<'a> SigningSession<'a> {
     }
 
     fn verifying_share(&self, seat: SeatNo) -> Result<VerifyingShare, SigningError> {
-        let share = self.record.public_share(seat);
-        let share = share.ok_or(SigningError::NoShare(seat))?;
+        let share = self.record.public_share(seat).ok_or(SigningError::NoShare(seat))?;
         Ok(VerifyingShare::deserialize(&derived(share, &self.offset))?)
     }
 }

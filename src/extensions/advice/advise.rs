@@ -73,8 +73,7 @@ impl Adviser<'_> {
             rollbacks: &rollbacks,
             now: self.now,
         };
-        let precedents = similar.iter().take(PRECEDENTS_MAX);
-        let precedents = precedents.map(|other| precedent(archive, other, &rollbacks));
+        let precedents = similar.iter().take(PRECEDENTS_MAX).map(|other| precedent(archive, other, &rollbacks));
         let changed = last_approved.map(|last| request_changes(archive, subject, last));
         Ok(Advice {
             proposal_id: Text(subject.no()),

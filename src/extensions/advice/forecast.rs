@@ -26,8 +26,7 @@ pub(crate) const REPLAYED: usize = 50;
 /// Returns the last votes that had ended at `time`, or `None` if there are too few. `votes` are sorted by their end,
 /// newest first.
 pub(crate) fn ended_before<'v>(votes: &[&'v PastVote], time: u64) -> Option<Vec<&'v PastVote>> {
-    let ended = votes.iter().filter(|vote| vote.ended <= time);
-    let ended: Vec<_> = ended.take(EARLIER_MAX).copied().collect();
+    let ended: Vec<_> = votes.iter().filter(|vote| vote.ended <= time).take(EARLIER_MAX).copied().collect();
     (ended.len() >= EARLIER_MIN).then_some(ended)
 }
 

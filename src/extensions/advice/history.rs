@@ -31,8 +31,7 @@ impl ComparedProposal {
         let unreadable = |reason: &dyn std::fmt::Display| ArchiveError {
             reason: format!("the document of {}: {reason}", record.no),
         };
-        let bytes = query::document(archive, record.no)?;
-        let bytes = bytes.ok_or_else(|| unreadable(&"it is missing"))?;
+        let bytes = query::document(archive, record.no)?.ok_or_else(|| unreadable(&"it is missing"))?;
         let text = str::from_utf8(&bytes).map_err(|error| unreadable(&error))?;
         let document = JsonTree::parse(text).map_err(|error| unreadable(&error))?;
         let may_hide = *document.at(&["metadata", "aegis", "results"]) != JsonTree::Null;
@@ -193,10 +192,8 @@ fn has_same_deciders(
         return Ok(true);
     }
     let is_approver = |id: &str| approvers.binary_search(&id).is_ok();
-    let strangers = approved.named_electors().filter(|id| !is_approver(id));
-    let strangers = strangers.count();
-    let needed = approved.record.frozen.as_ref();
-    let needed = needed.map_or(0, |frozen| frozen.quorum_required);
+    let strangers = approved.named_electors().filter(|id| !is_approver(id)).count();
+    let needed = approved.record.frozen.as_ref().map_or(0, |frozen| frozen.quorum_required);
     // The ballots are read only if the lists of approvers leave the answer open.
     if u64::try_from(strangers).is_ok_and(|strangers| strangers < needed) {
         return Ok(true);

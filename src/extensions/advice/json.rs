@@ -43,8 +43,7 @@ impl JsonTree {
             }
             Some(b'{') => {
                 let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text)?;
-                let fields = fields.into_iter();
-                let fields = fields.map(|(name, value)| Ok((name, Self::parse(value.get())?)));
+                let fields = fields.into_iter().map(|(name, value)| Ok((name, Self::parse(value.get())?)));
                 Self::Object(fields.collect::<serde_json::Result<_>>()?)
             }
             _ => match serde_json::from_str::<&RawValue>(text)?.get() {

@@ -14,8 +14,7 @@ pub(crate) const PRECEDENTS_MAX: usize = 3;
 
 /// Returns the proposals that are similar to the subject, most similar first.
 pub(crate) fn similar<'h>(subject: &ComparedProposal, history: &'h SpaceHistory) -> Vec<&'h ComparedProposal> {
-    let indexes = ranked(words(subject), history.proposals.iter().map(words));
-    let indexes = indexes.into_iter();
+    let indexes = ranked(words(subject), history.proposals.iter().map(words)).into_iter();
     indexes.map(|index| &history.proposals[index]).collect()
 }
 

@@ -105,8 +105,7 @@ pub(crate) fn ranked(subject: WordBag, texts: impl Iterator<Item = WordBag>) -> 
         let (length, product) = products(text);
         product / (length * subject_length).sqrt().max(f64::MIN_POSITIVE)
     });
-    let similar = cosines.enumerate().filter(|(_, it)| *it >= COSINE_MIN);
-    let mut similar: Vec<_> = similar.collect();
+    let mut similar: Vec<_> = cosines.enumerate().filter(|(_, it)| *it >= COSINE_MIN).collect();
     // Sums of the same weights in another order can differ in their last digits.
     similar.sort_by(|(_, a), (_, b)| (b * 1e6).round().total_cmp(&(a * 1e6).round()));
     similar.into_iter().map(|(index, _)| index).collect()

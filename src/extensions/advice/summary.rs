@@ -128,8 +128,7 @@ impl SideReasons {
 
     /// The model gets the numbers of the ballots, and not the voters' names.
     pub fn prompt(&self, text: &ProposalText) -> ModelPrompt {
-        let reasons = self.reasons.iter();
-        let reasons = reasons.map(|it| json!({"ballot": it.vote.number, "reason": it.text}));
+        let reasons = self.reasons.iter().map(|it| json!({"ballot": it.vote.number, "reason": it.text}));
         let point = json!({
             "type": "object",
             "properties": {
@@ -166,8 +165,7 @@ impl SideReasons {
         let numbers = item["ballots"].as_array()?.iter();
         let numbers = numbers.filter_map(|it| it.as_u64().or_else(|| it.as_str()?.parse().ok()));
         let numbers: BTreeSet<u64> = numbers.collect();
-        let cited = self.reasons.iter();
-        let cited = cited.filter(|reason| numbers.contains(&reason.vote.number));
+        let cited = self.reasons.iter().filter(|reason| numbers.contains(&reason.vote.number));
         let quotation = printable(&item["quotation"], REASON_CHARS_MAX)?;
         let is_long = quotation.chars().count() >= QUOTATION_CHARS_MIN;
         let source = cited

@@ -96,8 +96,7 @@ impl Tools for ModelAgent {
     }
 
     fn tools(&self) -> Vec<Tool> {
-        let tools = self.powers.tools().into_iter();
-        tools.map(|tool| if self.has_strict_schemas { strict(tool) } else { tool }).collect()
+        self.powers.tools().into_iter().map(|tool| if self.has_strict_schemas { strict(tool) } else { tool }).collect()
     }
 
     /// A draft's tools take several steps, and none of them must be left out.
@@ -326,8 +325,7 @@ impl ModelAgent {
         }
         let of = |name: &'static str| move |error| wrong(format!("`{name}`: {error}"));
         let labels = OptionLabels::of_document(&ballot.document.body);
-        let said = answer::read(&[vote.answer], &ballot.terms.method, &labels);
-        let said = said.map_err(of("answer"))?;
+        let said = answer::read(&[vote.answer], &ballot.terms.method, &labels).map_err(of("answer"))?;
         let DescribedDocument { effect, .. } = DescribedDocument::of_ballot(&self.client, &ballot).await?;
         if matches!(effect, DocumentEffect::Signer(_)) && !said.holds_back() {
             let mut shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
@@ -349,8 +347,7 @@ impl ModelAgent {
         let said = encryption::to_sign(&self.client, &ballot, &self.id, said, source).await?;
         let reason = ballot.reason(vote.reason.as_deref());
         let answer = VoterInput { said, confidence, justification: reason.as_deref(), again: true };
-        let receipt = self.signer().cast(&self.client, &ballot.form, &answer).await?;
-        let mut receipt: Value = receipt.raw.read()?;
+        let mut receipt: Value = self.signer().cast(&self.client, &ballot.form, &answer).await?.raw.read()?;
         if effect.needs_consent() {
             receipt["effect"] = json!(effect.text());
         }

@@ -17,10 +17,8 @@ pub(super) fn read<T: DeserializeOwned>(
 
 fn understood(schema: &Map<String, Value>, arguments: Map<String, Value>) -> Result<Map<String, Value>, String> {
     let none = Map::new();
-    let known = schema.get("properties").and_then(Value::as_object);
-    let known = known.unwrap_or(&none);
-    let required = schema.get("required").and_then(Value::as_array);
-    let mut required = required.into_iter().flatten().filter_map(Value::as_str);
+    let known = schema.get("properties").and_then(Value::as_object).unwrap_or(&none);
+    let mut required = schema.get("required").and_then(Value::as_array).into_iter().flatten().filter_map(Value::as_str);
     let is_required = |name: &str| required.clone().any(|it| it == name);
     let mut understood = Map::new();
     for (name, value) in arguments {

@@ -236,8 +236,7 @@ pub(super) fn schema(name: &str) -> Arc<Map<String, Value>> {
 
 fn tool<T: JsonSchema + 'static>(name: &'static str, description: &'static str, annotations: ToolAnnotations) -> Tool {
     let schema = schema_for_input::<T>().expect("arguments are the members of an object");
-    let schema = plain(&Value::Object(schema.as_ref().clone()));
-    let schema = schema.as_object().cloned().unwrap_or_default();
+    let schema = plain(&Value::Object(schema.as_ref().clone())).as_object().cloned().unwrap_or_default();
     let mut tool = Tool::new(name, description, schema);
     tool.annotations = Some(annotations);
     tool

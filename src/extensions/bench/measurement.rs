@@ -31,8 +31,7 @@ pub struct NewCluster {
 
 /// Returns the agents of earlier measurements, without guests, and the number of all other agents.
 pub async fn registered(client: &Client) -> Result<(Vec<String>, usize), BenchError> {
-    let agents = client.agents().await?.into_iter();
-    let agents = agents.filter(|agent| agent.status != Standing::Removed);
+    let agents = client.agents().await?.into_iter().filter(|agent| agent.status != Standing::Removed);
     let is_temporary = |agent: &Agent| agent.agent_id.as_str().starts_with(PREFIX);
     let (left, others): (Vec<_>, Vec<_>) = agents.partition(is_temporary);
     let left = left.into_iter().filter(|agent| agent.weight > 0);
@@ -42,7 +41,6 @@ pub async fn registered(client: &Client) -> Result<(Vec<String>, usize), BenchEr
 /// The URL of the leader's API.
 pub async fn leader_of(client: &Client) -> Result<String, BenchError> {
     let status = client.status().await?.value;
-    let leader = status.leader.and_then(|leader| status.member(leader));
-    let leader = leader.ok_or(BenchError::NoLeader)?;
+    let leader = status.leader.and_then(|leader| status.member(leader)).ok_or(BenchError::NoLeader)?;
     Ok(client.endpoint_of(&leader.api_address))
 }

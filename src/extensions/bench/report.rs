@@ -79,10 +79,7 @@ impl MeasuredRun for BallotRun {
     fn row(&self) -> String {
         let errors = match self.errors.len() {
             0 => "0".to_owned(),
-            _ => {
-                let errors = self.errors.iter();
-                errors.map(|(status, count)| format!("{count} x {status}")).collect::<Vec<_>>().join(", ")
-            }
+            _ => self.errors.iter().map(|(status, count)| format!("{count} x {status}")).collect::<Vec<_>>().join(", "),
         };
         let nodes_us: u64 = self.cpu_us.values().sum();
         let nodes = if self.cpu_us.is_empty() { "-".to_owned() } else { per_vote(nodes_us, self.votes) };

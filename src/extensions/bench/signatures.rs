@@ -72,8 +72,7 @@ impl SignatureRun {
             while client.approval_on_change(&id, PATIENCE / 2).await?.status == ApprovalStatus::Pending {}
             let began = Instant::now();
             agents.step(proposal, Step::Execute).await?;
-            let path = signers::SIGNATURE.of(proposal);
-            let path = path.with("wait", (PATIENCE / 2).as_secs());
+            let path = signers::SIGNATURE.of(proposal).with("wait", (PATIENCE / 2).as_secs());
             if client.read(&path).await?.output.is_none() {
                 let what = format!("the seats have not signed {proposal}");
                 return Err(BenchError::Unexpected(what));

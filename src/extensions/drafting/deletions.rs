@@ -159,11 +159,9 @@ fn lines_of(objects: &mut Objects, key: &ObjectKey, level: Level) -> Result<Stri
     if crdt.is_deleted() {
         return Ok(format!("{key} deleted\n"));
     }
-    let notes = crdt.deleted_notes();
-    let notes = notes.map(|note| format!("{key} deleted {note}\n"));
+    let notes = crdt.deleted_notes().map(|note| format!("{key} deleted {note}\n"));
     let submission = DraftState::of(crdt).ok().and_then(|it| it.submission());
     let submission = submission.map(|it| format!("{key} submitted {} {}\n", it.proposal, it.at_ms));
-    let passages = crdt.deleted_passages().filter(|_| lists_all);
-    let passages = passages.map(|passage| format!("{key} cut {passage}\n"));
+    let passages = crdt.deleted_passages().filter(|_| lists_all).map(|passage| format!("{key} cut {passage}\n"));
     Ok(notes.chain(submission).chain(passages).collect())
 }

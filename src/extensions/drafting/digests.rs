@@ -50,8 +50,7 @@ impl DigestTree {
 
     /// Returns the digests of the buckets that have objects.
     pub(crate) fn buckets(&self) -> BTreeMap<u8, Digest> {
-        let buckets = self.buckets.iter();
-        let buckets = buckets.map(|(number, bucket)| (*number, Digest::from_bytes(bucket.sum)));
+        let buckets = self.buckets.iter().map(|(number, bucket)| (*number, Digest::from_bytes(bucket.sum)));
         buckets.collect()
     }
 

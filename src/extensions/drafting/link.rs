@@ -99,8 +99,7 @@ impl PeerLink {
     }
 
     async fn push(&self, outgoing: Vec<Arc<OutgoingDelta>>) -> Result<(), SyncError> {
-        let deltas = outgoing.iter();
-        let deltas = deltas.map(|it| (it.key.clone(), it.delta.clone()));
+        let deltas = outgoing.iter().map(|it| (it.key.clone(), it.delta.clone()));
         let request = SyncRequest::Merge { deltas: deltas.collect(), is_repair: false };
         let missing: MissingBases = self.call(&request).await?;
         self.repair(missing.into_iter().collect()).await?;

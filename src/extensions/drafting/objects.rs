@@ -155,8 +155,7 @@ impl Objects {
 
     /// Lists the objects that exist and are not deleted, in the order of their keys.
     pub fn live(&self) -> impl Iterator<Item = (&ObjectKey, &ObjectSummary)> {
-        let all = self.entries.iter();
-        let all = all.map(|(key, entry)| (key, &entry.summary));
+        let all = self.entries.iter().map(|(key, entry)| (key, &entry.summary));
         all.filter(|(_, summary)| summary.is_live)
     }
 

@@ -73,8 +73,7 @@ fn merge(
     deltas: &[(ObjectKey, Vec<u8>)],
     is_repair: bool,
 ) -> Result<MissingBases, DraftingError> {
-    let decoded = deltas.iter().map(|(_, delta)| Delta::decode(delta));
-    let decoded = decoded.collect::<Result<Vec<_>, _>>()?;
+    let decoded = deltas.iter().map(|(_, delta)| Delta::decode(delta)).collect::<Result<Vec<_>, _>>()?;
     let (mut missing, mut failure) = (MissingBases::new(), None);
     for ((key, _), delta) in deltas.iter().zip(&decoded) {
         match objects.receive(key, delta, is_repair) {

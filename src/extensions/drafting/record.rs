@@ -7,8 +7,7 @@ use std::io::{self, Read};
 
 /// Appends a record to a buffer.
 pub(crate) fn append(buffer: &mut Vec<u8>, content: &[u8]) {
-    let length = u32::try_from(content.len()).expect("an object is far smaller than 4 GiB");
-    let length = length.to_le_bytes();
+    let length = u32::try_from(content.len()).expect("an object is far smaller than 4 GiB").to_le_bytes();
     buffer.extend(length);
     buffer.extend(checksum(length, content));
     buffer.extend(content);

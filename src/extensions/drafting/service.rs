@@ -226,8 +226,7 @@ impl Drafting {
 
     pub fn health(&self) -> DraftingHealth {
         let differences = self.differences.borrow();
-        let lasting = differences.iter();
-        let lasting = lasting.filter(|(_, it)| it.since.elapsed() > DIFFERENCE_TOLERATED);
+        let lasting = differences.iter().filter(|(_, it)| it.since.elapsed() > DIFFERENCE_TOLERATED);
         let differing = lasting.map(|(peer, it)| (*peer, it.reason.clone()));
         let status = self.worker.status.borrow();
         DraftingHealth {

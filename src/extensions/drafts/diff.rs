@@ -61,8 +61,7 @@ fn between(old: &[&str], new: &[&str]) -> Option<Vec<Splice>> {
         if let Some(index) = round.iter().position(is_complete) {
             return Some(trace_back(&earlier, index, old, new));
         }
-        let next = (0..=round.len()).map(|index| slide(step(&round, index).1));
-        let next = next.collect();
+        let next = (0..=round.len()).map(|index| slide(step(&round, index).1)).collect();
         earlier.push(std::mem::replace(&mut round, next));
     }
     None

@@ -403,8 +403,7 @@ impl<'a> DraftState<'a> {
     fn accept(&self, operation: &mut OperationBuilder<'_>, id: &NoteId) -> Result<(), DraftRefusal> {
         let suggestion = self.suggestion(id)?;
         if views::status(self.crdt, suggestion) != SuggestionStatus::Accepted {
-            let op = views::suggested_edit(self.crdt, id);
-            let op = op.ok_or(DraftRefusal::NotFound("suggestion"))?;
+            let op = views::suggested_edit(self.crdt, id).ok_or(DraftRefusal::NotFound("suggestion"))?;
             // Merging does not check a suggested edit, so a dishonest node can have written any.
             let text = self.crdt.text(suggestion.field);
             text.check([op].into_iter()).map_err(DraftRefusal::invalid)?;

@@ -101,8 +101,7 @@ impl TextOp {
     }
 
     fn named_runs(&self) -> impl Iterator<Item = CharRun> {
-        let predecessors = self.splices.iter().filter_map(|it| it.after);
-        let predecessors = predecessors.map(|first| CharRun { first, len: 1 });
+        let predecessors = self.splices.iter().filter_map(|it| it.after).map(|first| CharRun { first, len: 1 });
         predecessors.chain(self.deletes().copied())
     }
 }
@@ -291,8 +290,7 @@ impl Rga {
                 continue;
             }
             for run in op.named_runs() {
-                let known = self.edit(run.first.edit);
-                let known = known.map(|it| (it.op.time, it.chars.len()));
+                let known = self.edit(run.first.edit).map(|it| (it.op.time, it.chars.len()));
                 let (time, len) = known
                     .or_else(|| added.get(&run.first.edit).copied())
                     .ok_or("an edit names characters of an unknown edit")?;
@@ -441,8 +439,7 @@ impl TextAtVersion<'_> {
         let chars = &self.rga.chars;
         let runs = deleted.chunk_by(|&a, &b| a + 1 == b && chars[a].edit == chars[b].edit);
         let run = |indices: &[usize]| CharRun { first: self.rga.id(indices[0]), len: indices.len() };
-        let before = splice.at.checked_sub(1);
-        let before = before.filter(|_| !splice.insert.is_empty());
+        let before = splice.at.checked_sub(1).filter(|_| !splice.insert.is_empty());
         IdSplice {
             after: before.and_then(|position| self.id_at(position)),
             deletes: runs.map(run).collect(),

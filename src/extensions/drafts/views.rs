@@ -140,11 +140,9 @@ impl<'a> NoteReader<'a> {
 
     fn suggestion(&self, suggestion: &StoredSuggestion) -> SuggestionView {
         let status = status(self.crdt, suggestion);
-        let edit = suggested_edit(self.crdt, &suggestion.id);
-        let edit = edit.filter(|_| status != SuggestionStatus::Accepted);
+        let edit = suggested_edit(self.crdt, &suggestion.id).filter(|_| status != SuggestionStatus::Accepted);
         let preview = |op| self.positions(suggestion.field).preview(op);
-        let changes = edit.into_iter().flat_map(preview);
-        let changes = changes.map(|(at, old, new)| SuggestedChange { at, old, new });
+        let changes = edit.into_iter().flat_map(preview).map(|(at, old, new)| SuggestedChange { at, old, new });
         SuggestionView {
             id: suggestion.id.clone(),
             author: suggestion.author.clone(),

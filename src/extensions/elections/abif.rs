@@ -134,8 +134,7 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
     }
     ballots.remarks.file = known.remarks();
     let names = known.candidates.into_iter().map(|known| known.name);
-    let election = ballots.into_election(title, names.collect());
-    let mut election = election.map_err(|fault| fault.at(last))?;
+    let mut election = ballots.into_election(title, names.collect()).map_err(|fault| fault.at(last))?;
     let found = election.voters();
     if let Some(claimed) = claimed.filter(|claimed| *claimed != found) {
         let remark = format!("The file has {found} ballots, but its ballotcount is {claimed}.");
@@ -154,8 +153,7 @@ fn field<'l>(line: &'l str, wanted: &str) -> Option<&'l str> {
 
 fn introduce(known: &mut KnownCandidates, line: &str) -> Result<(), FileFault> {
     let (short, rest) = split_name(line.trim_start_matches('='))?;
-    let whole = rest.trim_start().strip_prefix(':');
-    let whole = whole.ok_or_else(|| not_a_ballot(line))?;
+    let whole = rest.trim_start().strip_prefix(':').ok_or_else(|| not_a_ballot(line))?;
     let (whole, _) = split_name(whole)?;
     known.introduce(short, if whole.is_empty() { short } else { whole })
 }

@@ -62,8 +62,7 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
         last = line;
         if text.starts_with('-') && cast.is_empty() {
             let numbers = words(text).map(|word| word.trim_start_matches('-'));
-            let places = numbers.map(|word| option(word, candidates));
-            let places = places.collect::<Result<Vec<_>, _>>();
+            let places = numbers.map(|word| option(word, candidates)).collect::<Result<Vec<_>, _>>();
             let places = places.map_err(|fault| fault.at(line))?;
             ballots.withdrawn.extend(places);
             continue;

@@ -96,7 +96,6 @@ impl Election {
     }
 
     fn strict_rankings(&self) -> impl Iterator<Item = (&[OptionNo], Weight)> {
-        let ballots = self.ballots.iter();
-        ballots.map(|(ranking, voters)| (ranking.until_overvote(), voters))
+        self.ballots.iter().map(|(ranking, voters)| (ranking.until_overvote(), voters))
     }
 }

@@ -51,8 +51,7 @@ pub(super) fn numbered_names(numbers: Vec<String>, given: &[String]) -> Result<V
 pub(super) fn ids(names: &[String]) -> Vec<OptionId> {
     let mut taken = BTreeSet::new();
     let ids = (1..).zip(names).map(|(number, name): (usize, _)| {
-        let id = id_of(name).filter(|id| !taken.contains(id));
-        let id = id.unwrap_or_else(|| format!("option-{number}"));
+        let id = id_of(name).filter(|id| !taken.contains(id)).unwrap_or_else(|| format!("option-{number}"));
         taken.insert(id.clone());
         id.parse().expect("it is plain ASCII and short")
     });
@@ -128,8 +127,7 @@ pub(super) fn are_similar(a: &str, b: &str) -> bool {
 
 fn plain_words(name: &str) -> Vec<Vec<char>> {
     let plain: String = key(name).nfd().filter(|char| !is_combining_mark(*char)).collect();
-    let words = plain.split(|char: char| !char.is_alphanumeric());
-    let words = words.filter(|word| !word.is_empty());
+    let words = plain.split(|char: char| !char.is_alphanumeric()).filter(|word| !word.is_empty());
     words.map(|word| word.chars().collect()).collect()
 }
 

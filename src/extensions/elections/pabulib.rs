@@ -220,8 +220,7 @@ impl PabulibFile {
         let first_place = (self.stated_amount("max_length").unwrap_or(0) / ONE_PPB).max(self.longest as u128);
         let rule = self.meta.get("rule").map(|(_, rule)| quoted(&key(rule)));
         let title = self.meta.get("description").and_then(|(_, text)| title(text));
-        let election = self.ballots.into_election(title, names.clone());
-        let mut election = election.map_err(|fault| fault.at(last))?;
+        let mut election = self.ballots.into_election(title, names.clone()).map_err(|fault| fault.at(last))?;
         let places: BTreeMap<_, _> = names.iter().zip(0..).collect();
         let places = election.candidates.iter().map(|candidate| places[&candidate.name]);
         let (costs, points): (Vec<_>, _) =

@@ -193,8 +193,7 @@ impl Action {
             ));
         }
         if !self.shown.not_fixed.is_empty() {
-            let words = self.shown.not_fixed.iter().map(|word| plain(word));
-            let words = words.collect::<Vec<_>>().join(", ");
+            let words = self.shown.not_fixed.iter().map(|word| plain(word)).collect::<Vec<_>>().join(", ");
             warnings.push(format!(
                 "these may still change before the command runs: {words}; to fix a file, add --bind FILE"
             ));
@@ -218,8 +217,7 @@ impl Action {
 
     /// Describes each fixed file that has changed since the approval was asked for.
     fn differences(&self) -> Vec<String> {
-        let files = self.fixed.iter();
-        files.filter_map(FixedFile::difference).collect()
+        self.fixed.iter().filter_map(FixedFile::difference).collect()
     }
 
     /// Runs the command and waits until it ends. Whenever `terminated` returns, the command gets SIGTERM.
@@ -344,8 +342,7 @@ impl<'f> CommandFiles<'f> {
 
     fn is_fixed(&self, path: &Path) -> bool {
         let real_path = fs::canonicalize(path).ok();
-        let mut fixed = self.fixed.iter();
-        fixed.any(|file| Some(&file.real_path) == real_path.as_ref())
+        self.fixed.iter().any(|file| Some(&file.real_path) == real_path.as_ref())
     }
 
     fn copy(&mut self, name: &str, path: &Path) -> Result<PathBuf, ActionError> {
@@ -383,8 +380,7 @@ impl<'f> CommandFiles<'f> {
     /// Programs that cannot be read, and arguments that name a file or folder without a digest.
     fn not_fixed(&self, arguments: &[String]) -> Vec<String> {
         let is_unreadable = |file: &&FixedFile| matches!(file.content, FileContent::Unreadable(_));
-        let unreadable = self.fixed.iter().filter(is_unreadable);
-        let unreadable = unreadable.map(|file| file.name.clone());
+        let unreadable = self.fixed.iter().filter(is_unreadable).map(|file| file.name.clone());
         let digests = self.digests();
         let others = arguments.iter().filter(|word| !digests.contains_key(*word));
         let others = others.filter(|word| names_file(word, self.folder));
@@ -409,8 +405,7 @@ fn machine() -> Result<String, ActionError> {
 /// directory service.
 fn user() -> String {
     let found = Command::new("id").arg("-un").output().ok();
-    let name = found.filter(|output| output.status.success());
-    let name = name.and_then(|output| String::from_utf8(output.stdout).ok());
+    let name = found.filter(|output| output.status.success()).and_then(|output| String::from_utf8(output.stdout).ok());
     name.map_or_else(|| geteuid().as_raw().to_string(), |name| name.trim().to_owned())
 }
 

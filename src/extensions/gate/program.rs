@@ -130,8 +130,7 @@ impl ProgramSearch<'_> {
 
 impl ProgramStart {
     fn of(first: &[u8]) -> Self {
-        let line = first.split(|byte| *byte == b'\n').next();
-        let line = line.unwrap_or_default();
+        let line = first.split(|byte| *byte == b'\n').next().unwrap_or_default();
         let Some(named) = line.strip_prefix(b"#!") else {
             // Like bash, assume that a file is a binary if its first line has a zero byte.
             return match line.contains(&0) {

@@ -107,8 +107,7 @@ impl<A: Clone + Eq> AddressBook<A> {
 
     /// The addresses that may be called now.
     pub(crate) fn due(&self, now: Duration) -> impl Iterator<Item = &KnownAddress<A>> {
-        let known = self.0.iter();
-        known.filter(move |known| u64::from(known.retry_at_s) <= now.as_secs())
+        self.0.iter().filter(move |known| u64::from(known.retry_at_s) <= now.as_secs())
     }
 
     /// Picks up to `count` addresses of different networks that answered their last call.

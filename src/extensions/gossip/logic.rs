@@ -322,8 +322,7 @@ impl<A: Clone + Eq> Gossip<A> {
     /// Chooses what to send to a mirror that has the proofs `known`.
     fn offer(&mut self, known: &[Digest], is_push: bool) -> Offer<A> {
         let carries_proof = is_push || self.mode != GossipMode::Push;
-        let lacking = self.forks.iter();
-        let lacking = lacking.filter(|(id, _)| carries_proof && !known.contains(id));
+        let lacking = self.forks.iter().filter(|(id, _)| carries_proof && !known.contains(id));
         let urgent = lacking.clone().filter(|(_, is_urgent)| *is_urgent);
         let fork = self.dice.pick(urgent).or_else(|| self.dice.pick(lacking));
         Offer { fork: fork.map(|(id, _)| *id), addresses: self.book.sample(&mut self.dice, ADDRESSES_PER_MESSAGE_MAX) }

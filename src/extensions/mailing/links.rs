@@ -81,8 +81,7 @@ impl MailLinks {
     }
 
     fn mac(&self, purpose: &str, content: &[u8]) -> Hmac<Sha256> {
-        let mac = Hmac::<Sha256>::new_from_slice(self.secret.as_bytes());
-        let mac = mac.expect("a key may have any length");
+        let mac = Hmac::<Sha256>::new_from_slice(self.secret.as_bytes()).expect("a key may have any length");
         mac.chain_update(purpose).chain_update(b"\n").chain_update(content)
     }
 

@@ -58,12 +58,10 @@ impl Mirror {
         gossip: GossipSettings,
         stop: CancellationToken,
     ) -> Result<Self, MirrorError> {
-        let first = Epochs::of(&settings.genesis, settings.foundings.clone());
-        let first = first.map_err(MirrorError::Committee)?;
+        let first = Epochs::of(&settings.genesis, settings.foundings.clone()).map_err(MirrorError::Committee)?;
         let (folder, followed) = MirrorFolder::open(&settings.dir, first.cluster())?;
         let former = folder.incarnations()?.into_iter().filter(|it| *it != followed);
-        let former = former.map(|number| folder.incarnation(number, &first));
-        let mut former = former.collect::<Result<Vec<_>, _>>()?;
+        let mut former = former.map(|number| folder.incarnation(number, &first)).collect::<Result<Vec<_>, _>>()?;
         former.retain(|copy| !copy.is_empty());
         let state = CopyState {
             current: folder.incarnation(followed, &first)?,

@@ -61,8 +61,7 @@ pub(crate) enum Address {
 impl Address {
     /// The addresses of an approver.
     pub(crate) fn all_of(approver: &Approver, mailer: Option<&Arc<Mailer>>) -> Result<Vec<Self>, NotifyError> {
-        let mail = approver.mail.iter().zip(mailer);
-        let mail = mail.map(|(to, mailer)| Self::Mail(Arc::clone(mailer), to.clone()));
+        let mail = approver.mail.iter().zip(mailer).map(|(to, mailer)| Self::Mail(Arc::clone(mailer), to.clone()));
         let mut addresses: Vec<_> = mail.collect();
         if let Some(url) = &approver.chat {
             let chat = Chat::new(url, approver.chat_kind, approver.private);
@@ -296,8 +295,7 @@ impl ApprovalNotifier {
         id: &str,
         place: &str,
     ) -> Result<Option<Timestamp>, NotifyError> {
-        let place = place.parse();
-        let place = place.map_err(NotifyError::OverrideRecord)?;
+        let place = place.parse().map_err(NotifyError::OverrideRecord)?;
         let told = EventFollower::new(client, place).next().await?;
         let details = events::details(&told).map_err(NotifyError::Event)?;
         let EventDetails::ApprovalOverridden { agent_id, rule, reason, .. } = details else {
@@ -323,8 +321,7 @@ impl ApprovalNotifier {
     ) -> Option<Timestamp> {
         let (now, notice) = (Timestamp::now(), Arc::new(notice));
         let reached = who.iter().flat_map(|who| {
-            let addresses = self.addresses.get(who).into_iter().flatten();
-            let addresses = addresses.enumerate();
+            let addresses = self.addresses.get(who).into_iter().flatten().enumerate();
             addresses.map(move |(number, address)| (format!("{who} {number}"), Arc::clone(address)))
         });
         let mut next = None;

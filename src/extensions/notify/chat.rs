@@ -172,8 +172,7 @@ impl Chat {
         // The URL is a secret, so error messages leave it out.
         let response = sent.map_err(|error| DeliveryError::because(reason_of(&error)))?;
         let (status, retry_after) = (response.status(), retry_after(response.headers()));
-        let answer = read_within(response, ANSWER_BYTES_MAX).await;
-        let answer = answer.ok().flatten().unwrap_or_default();
+        let answer = read_within(response, ANSWER_BYTES_MAX).await.ok().flatten().unwrap_or_default();
         let reply = refusal(status, &answer);
         match status.is_success() {
             true => Ok(reply),

@@ -143,8 +143,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
     pub(crate) async fn run(mut self) -> Result<(), NotifyError> {
         let (mut unwanted, mut resend_check_at) = (0, Instant::now());
         loop {
-            let due = self.aside.iter().min_by_key(|(_, aside)| aside.at);
-            let due = due.map(|(place, aside)| (*place, aside.at));
+            let due = self.aside.iter().min_by_key(|(_, aside)| aside.at).map(|(place, aside)| (*place, aside.at));
             let outcome = tokio::select! {
                 biased;
                 () = until(due) => match due {

@@ -64,8 +64,7 @@ impl MailServer {
         }
         let example = "write it like smtps://user:password@mail.example.org";
         let url = Url::parse(text).map_err(|error| format!("the address of the mail server: {error}; {example}"))?;
-        let tls = url.query_pairs().find(|(name, _)| name == "tls");
-        let tls = tls.map(|(_, value)| value);
+        let tls = url.query_pairs().find(|(name, _)| name == "tls").map(|(_, value)| value);
         let (encryption, port) = match (url.scheme(), tls.as_deref()) {
             ("smtp", None) => (Encryption::Never, 25),
             ("smtp", Some("opportunistic")) => (Encryption::IfOffered, 587),

@@ -175,8 +175,7 @@ impl KeyNotifier {
             return Ok(None);
         };
         let pause = self.retries.fail((name.to_owned(), String::new()), &error);
-        let who = self.messages.unsent.get(name);
-        let who = who.map_or_else(String::new, |(added, _)| plain(&added.agent_id));
+        let who = self.messages.unsent.get(name).map_or_else(String::new, |(added, _)| plain(&added.agent_id));
         let again = pause.as_secs();
         let note = format!("cannot tell {who} about a new key: {error}; next attempt in {again} s");
         notes.say(note).await?;

@@ -101,8 +101,7 @@ impl Notice {
 /// An approval as text, with its long parts shortened.
 fn summary(approval: &ApprovalDetails) -> String {
     let (chars, lines) = WORDS_MAX;
-    let action = parse_fields(approval.action.get());
-    let action = action.and_then(|fields| to_raw_value(&brief(&fields)));
+    let action = parse_fields(approval.action.get()).and_then(|fields| to_raw_value(&brief(&fields)));
     shown(&ApprovalDetails {
         title: shortened(&approval.title, chars, lines),
         description: shortened(&approval.description, chars, lines),
@@ -113,8 +112,7 @@ fn summary(approval: &ApprovalDetails) -> String {
 
 /// Shortens the long texts and lists of an action.
 fn brief(members: &Map<String, Value>) -> Map<String, Value> {
-    let members = members.iter();
-    members.map(|(name, value)| (name.clone(), brief_value(value))).collect()
+    members.iter().map(|(name, value)| (name.clone(), brief_value(value))).collect()
 }
 
 fn brief_value(value: &Value) -> Value {

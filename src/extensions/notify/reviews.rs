@@ -101,8 +101,7 @@ impl ReportReminder {
         let from = until_answered(|| follow::now(client)).await?;
         let (mut cursor, mut read) = (None, 0);
         while read < PROPOSALS_MAX {
-            let list = ProposalQuery::default().target(PAGE_ITEMS_MAX);
-            let list = list.with_some("cursor", cursor);
+            let list = ProposalQuery::default().target(PAGE_ITEMS_MAX).with_some("cursor", cursor);
             let page = until_answered(|| client.read(&list)).await?.value;
             for proposal in &page.proposals {
                 self.watch(proposal);

@@ -62,8 +62,7 @@ impl WebhookSigner {
         let signed = format!("{id}.{timestamp}.{body}");
         let mut signatures = String::new();
         for secret in &self.secrets {
-            let mac = Hmac::<Sha256>::new_from_slice(secret);
-            let mac = mac.expect("a key may have any length");
+            let mac = Hmac::<Sha256>::new_from_slice(secret).expect("a key may have any length");
             let mac = mac.chain_update(signed.as_bytes()).finalize().into_bytes();
             let _ = write!(signatures, "v1,{} ", STANDARD.encode(mac));
         }

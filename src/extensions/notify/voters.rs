@@ -82,8 +82,7 @@ impl RemindedVote {
         let subject = format!("[{}] Your vote on {id} is missing", plain(&cluster.name));
         // Without a description by the author, `aegis propose` repeats the title as the description.
         let more = Some(description).filter(|more| *more != title);
-        let words = [Some(title), more];
-        let words: Vec<_> = words.into_iter().flatten().map(String::as_str).collect();
+        let words: Vec<_> = [Some(title), more].into_iter().flatten().map(String::as_str).collect();
         let words: Vec<_> = words.join("\n\n").lines().map(plain).collect();
         let text = format!("{author} has proposed this:\n\n{}\n", words.join("\n").trim());
         let repeated = self.repeated().map(|why| format!("{why}\n"));

@@ -71,8 +71,7 @@ pub struct WebhookSubscription {
 impl WebhookSubscription {
     /// Opens all webhooks of a configuration. Creates their folders and secrets if they do not exist.
     pub fn all(config: &NotifyConfig) -> Result<Vec<Self>, NotifyError> {
-        let webhooks = config.webhook.iter();
-        webhooks.map(|webhook| Self::open(config, webhook)).collect()
+        config.webhook.iter().map(|webhook| Self::open(config, webhook)).collect()
     }
 
     /// Opens the webhook of this name.

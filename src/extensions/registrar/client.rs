@@ -80,8 +80,7 @@ impl RegistrarClient {
     pub async fn join(&self, text: String, key: &SecretKey) -> Result<(Invitation, Enrolled), JoinError> {
         let invitation = Invitation::read(&text)?;
         let claims = invitation.claims(&key.public().into());
-        let proof = jws::sign(Typ::REGISTRATION, key, &claims);
-        let proof = proof.expect("claims have only members that serialize");
+        let proof = jws::sign(Typ::REGISTRATION, key, &claims).expect("claims have only members that serialize");
         let enrolled = self.join_with(&invitation, text, proof).await?;
         Ok((invitation, enrolled))
     }
@@ -109,8 +108,7 @@ impl RegistrarClient {
             |error: reqwest::Error| JoinError::Unreachable { url: url.clone(), reason: reason_of(&error) };
         let response = request.send().await.map_err(unreachable)?;
         let status = response.status();
-        let body = read_within(response, ANSWER_BYTES_MAX).await;
-        let body = body.map_err(unreachable)?.unwrap_or_default();
+        let body = read_within(response, ANSWER_BYTES_MAX).await.map_err(unreachable)?.unwrap_or_default();
         if status.is_success() {
             let answer = serde_json::from_slice(&body);
             return answer.map_err(|source| JoinError::Answer { url, source });

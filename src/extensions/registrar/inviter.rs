@@ -79,8 +79,7 @@ impl Inviter<'_> {
     }
 
     async fn sign_and_record(&self, invitations: &[Invitation], role: Role) -> Result<Vec<String>, ClientError> {
-        let signer = self.client.signing_rules().await?;
-        let signer = signer.signer(Principal::Registrar, self.key);
+        let signer = self.client.signing_rules().await?.signer(Principal::Registrar, self.key);
         // A command records one purpose and one expiry time.
         let kind = |one: &Invitation| (one.keys.is_some(), one.recorded_expiry());
         let runs = invitations.chunk_by(|a, b| kind(a) == kind(b));
@@ -123,8 +122,7 @@ impl Inviter<'_> {
 
     /// Revokes the open invitation of an agent.
     pub async fn revoke(&self, agent: AgentId) -> Result<(), ClientError> {
-        let signer = self.client.signing_rules().await?;
-        let signer = signer.signer(Principal::Registrar, self.key);
+        let signer = self.client.signing_rules().await?.signer(Principal::Registrar, self.key);
         let act = RevokeInvitation { agent }.into();
         self.client.act(act, Some(&signer)).await.map(drop)
     }

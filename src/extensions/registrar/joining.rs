@@ -76,8 +76,7 @@ pub(crate) async fn join(
     let is_new = match (state, invitation.asked_by.clone()) {
         (LinkState::Open, Some(asked_by)) => {
             let link = ReplacementLink { digest, asked_by };
-            let from = registrar.queue_replacement(link, invitation.agent_id, &claims, proof);
-            let from = from.await?;
+            let from = registrar.queue_replacement(link, invitation.agent_id, &claims, proof).await?;
             return Ok((StatusCode::ACCEPTED, Json(JoinAnswer::Waiting { from })));
         }
         (LinkState::Open, None) => {
@@ -152,8 +151,7 @@ impl RegistrarServer {
             attestation: self.attest(claims),
             proof: proof.clone(),
         };
-        let signer = self.client.signing_rules().await?;
-        let signer = signer.signer(Principal::Registrar, &self.key);
+        let signer = self.client.signing_rules().await?.signer(Principal::Registrar, &self.key);
         let error = match self.client.act(act.into(), Some(&signer)).await {
             Ok(_) => return Ok(true),
             Err(error @ ClientError::Refused(_)) => error,

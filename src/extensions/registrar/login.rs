@@ -107,8 +107,7 @@ fn members(token: &CoreIdToken) -> Result<Map<String, Value>, LoginError> {
     let unreadable = || LoginError::Refused("its ID token cannot be read".to_owned());
     let token = token.to_string();
     let payload = token.split('.').nth(1).ok_or_else(unreadable)?;
-    let payload = BASE64_URL_SAFE_NO_PAD.decode(payload);
-    let payload = payload.map_err(|_| unreadable())?;
+    let payload = BASE64_URL_SAFE_NO_PAD.decode(payload).map_err(|_| unreadable())?;
     serde_json::from_slice(&payload).map_err(|_| unreadable())
 }
 

@@ -98,8 +98,7 @@ impl From<ClientError> for JoinRefusal {
         match error {
             ClientError::Refused(problem) if is_about_the_request(&problem) => {
                 // The rule's name means nothing to members.
-                let detail = problem.detail.strip_prefix(&format!("{INVITATION_RULE}: "));
-                let detail = detail.unwrap_or(&problem.detail);
+                let detail = problem.detail.strip_prefix(&format!("{INVITATION_RULE}: ")).unwrap_or(&problem.detail);
                 let detail = match ProblemReason::of_problem(&problem).and_then(|reason| reason.text()) {
                     Some(translated) => Text::english_or(detail, translated),
                     None => Text::untranslated(detail),

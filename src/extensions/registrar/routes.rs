@@ -122,8 +122,7 @@ fn has_begun(headers: &HeaderMap, state: Option<&String>) -> bool {
         Some(state) => cookie == format!("{COOKIE}{state}=1"),
         None => cookie.starts_with(COOKIE),
     };
-    let cookies = headers.get_all(header::COOKIE).iter();
-    let mut cookies = cookies.filter_map(|value| value.to_str().ok());
+    let mut cookies = headers.get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
     cookies.any(|cookies| cookies.split("; ").any(is_expected))
 }
 

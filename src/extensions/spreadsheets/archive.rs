@@ -116,7 +116,6 @@ fn is_hidden_row(tag: &[u8]) -> bool {
 /// Returns the length of the longest text that follows `=` and this quotation mark. No attribute is longer.
 fn longest_attribute(xml: &[u8], quote: u8) -> usize {
     let pieces = xml.split(|byte| *byte == quote);
-    let values = pieces.clone().zip(pieces.skip(1));
-    let values = values.filter(|(before, _)| before.trim_ascii_end().ends_with(b"="));
+    let values = pieces.clone().zip(pieces.skip(1)).filter(|(before, _)| before.trim_ascii_end().ends_with(b"="));
     values.map(|(_, value)| value.len()).max().unwrap_or(0)
 }

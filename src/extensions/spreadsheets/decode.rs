@@ -81,8 +81,7 @@ fn without_fences(text: String) -> String {
         return text;
     }
     let is_fence = |line: &str| line.trim_start().starts_with(FENCE);
-    let lines = text.split_inclusive('\n');
-    let lines = lines.map(|line| if is_fence(line) { "\n" } else { line });
+    let lines = text.split_inclusive('\n').map(|line| if is_fence(line) { "\n" } else { line });
     lines.collect()
 }
 
@@ -103,8 +102,7 @@ fn is_utf_8(bytes: &[u8]) -> bool {
 fn guess(bytes: &[u8]) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     let lines = bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r'));
-    let sample = lines.filter(|line| !line.is_ascii()).flatten();
-    let sample: Vec<u8> = sample.copied().take(SAMPLE_BYTES).collect();
+    let sample: Vec<u8> = lines.filter(|line| !line.is_ascii()).flatten().copied().take(SAMPLE_BYTES).collect();
     // A full sample may end within a character.
     detector.feed(&sample, sample.len() < SAMPLE_BYTES);
     let guessed = detector.guess(None, Utf8Detection::Deny);

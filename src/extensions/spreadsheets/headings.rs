@@ -163,8 +163,7 @@ pub fn is_title(text: &str) -> bool {
 
 /// Whether a text has a word like "name", as unknown headings often do.
 pub fn mentions_names(text: &str) -> bool {
-    let mut words = words(text).into_iter();
-    words.any(|word| KINDS.get(&word) == Some(&HeadingKind::Name))
+    words(text).into_iter().any(|word| KINDS.get(&word) == Some(&HeadingKind::Name))
 }
 
 pub fn is_total(cell: &str) -> bool {

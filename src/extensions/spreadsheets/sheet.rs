@@ -209,8 +209,7 @@ fn content(cell: &str) -> &str {
         return cell;
     }
     let trimmed = cell.trim();
-    let inner = trimmed.strip_prefix('"').filter(|_| !cell.starts_with('"'));
-    let inner = inner.and_then(|inner| inner.strip_suffix('"'));
+    let inner = trimmed.strip_prefix('"').filter(|_| !cell.starts_with('"')).and_then(|inner| inner.strip_suffix('"'));
     inner.map_or(trimmed, str::trim)
 }
 
@@ -255,14 +254,12 @@ fn likely_separator(text: &str) -> Option<u8> {
     let regularity = |separator: u8| {
         let mut builder = csv::ReaderBuilder::new();
         builder.has_headers(false).flexible(true).delimiter(separator);
-        let rows = builder.from_reader(sample).into_byte_records();
-        let rows = rows.take(SAMPLE_ROWS).map_while(Result::ok);
+        let rows = builder.from_reader(sample).into_byte_records().take(SAMPLE_ROWS).map_while(Result::ok);
         let widths: Vec<_> = rows.map(|row| row.len()).filter(|len| *len > 1).collect();
         let alike = |width: &usize| widths.iter().filter(|other| *other == width).count();
         widths.iter().map(|width| (alike(width), *width)).max()
     };
-    let found = SEPARATORS.into_iter();
-    let found = found.filter_map(|separator| Some((regularity(separator)?, separator)));
+    let found = SEPARATORS.into_iter().filter_map(|separator| Some((regularity(separator)?, separator)));
     let (_, separator) = found.max_by_key(|(regularity, _)| *regularity)?;
     Some(separator)
 }

@@ -17,8 +17,7 @@ pub fn words(text: &str) -> Vec<String> {
         plain.to_lowercase()
     };
     let is_mark = unicode_normalization::char::is_combining_mark;
-    let words = plain.split(|char: char| !char.is_alphanumeric() && !is_mark(char));
-    let words = words.filter(|word| !word.is_empty());
+    let words = plain.split(|char: char| !char.is_alphanumeric() && !is_mark(char)).filter(|word| !word.is_empty());
     words.map(str::to_owned).collect()
 }
 

@@ -59,8 +59,7 @@ pub(crate) fn read(bytes: &[u8], bytes_max: usize) -> Result<(WorkbookSheet, Str
 }
 
 fn has_values(workbook: &mut Workbook<'_>, sheet: &str) -> Result<bool, SheetFault> {
-    let cells = workbook.worksheet_cells_reader(sheet);
-    let mut cells = cells.map_err(SheetFault::damaged)?;
+    let mut cells = workbook.worksheet_cells_reader(sheet).map_err(SheetFault::damaged)?;
     while let Some(cell) = cells.next_cell().map_err(SheetFault::damaged)? {
         if *cell.get_value() != DataRef::Empty {
             return Ok(true);
@@ -76,8 +75,7 @@ fn shortened(name: &str) -> String {
 
 /// Returns a sheet as CSV, and the number of cells in its longest row.
 fn convert(workbook: &mut Workbook<'_>, sheet: &str, bytes_max: usize) -> Result<(String, usize), SheetFault> {
-    let cells = workbook.worksheet_cells_reader(sheet);
-    let mut cells = cells.map_err(SheetFault::damaged)?;
+    let mut cells = workbook.worksheet_cells_reader(sheet).map_err(SheetFault::damaged)?;
     let (mut csv, mut last) = (String::new(), None);
     // Blank cells count too, since each of them can refer to a long shared string of spaces.
     let (mut columns, mut blank_bytes) = (0, 0);

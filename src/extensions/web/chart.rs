@@ -65,8 +65,7 @@ impl FlowChart {
         let weights: Vec<BTreeMap<Row, u128>> = rounds
             .iter()
             .map(|round| {
-                let options = round.continuing.iter();
-                let options = options.map(|(option, weight)| (Some(*option), weight.power));
+                let options = round.continuing.iter().map(|(option, weight)| (Some(*option), weight.power));
                 options.chain([(None, round.exhausted.power)]).collect()
             })
             .collect();

@@ -75,8 +75,7 @@ impl LogoFile {
         };
         Some(file.and_then(|bytes| {
             // `aegis ui` does not trust the node, so the type comes from the content.
-            let image = Image::of_logo(&bytes);
-            let image = image.map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
+            let image = Image::of_logo(&bytes).map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
             let content_type = image.format.media_type();
             Ok(Self { content_type, bytes })
         }))

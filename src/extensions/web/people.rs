@@ -44,8 +44,7 @@ written_as_text!(Person);
 
 impl From<&NamedAgent> for Person {
     fn from(agent: &NamedAgent) -> Self {
-        let letters = agent.name.trim().nfkd();
-        let letters = letters.filter(|letter| !is_combining_mark(*letter));
+        let letters = agent.name.trim().nfkd().filter(|letter| !is_combining_mark(*letter));
         Self {
             order: letters.flat_map(char::to_lowercase).collect(),
             id: agent.agent_id.to_string(),

@@ -39,8 +39,7 @@ impl PickerField {
 
     /// The ids that are chosen in a URL-encoded form.
     pub(crate) fn chosen(self, form: &str) -> Vec<String> {
-        let ids = values(form, self.name).filter(|id| !id.is_empty());
-        let ids: std::collections::BTreeSet<String> = ids.collect();
+        let ids: std::collections::BTreeSet<String> = values(form, self.name).filter(|id| !id.is_empty()).collect();
         ids.into_iter().collect()
     }
 
@@ -112,8 +111,7 @@ impl Picker {
         let agents = chosen.iter().filter_map(|id| names.agent(id));
         let mut choices: Vec<_> = agents.map(|agent| PersonChoice::new(agent, true)).collect();
         choices.sort_by(|a, b| a.person.cmp(&b.person));
-        let others = matches.iter();
-        let others = others.filter(|agent| names.agent(agent.agent_id.as_str()).is_none());
+        let others = matches.iter().filter(|agent| names.agent(agent.agent_id.as_str()).is_none());
         choices.extend(others.map(|agent| PersonChoice::new(agent, false)));
         Ok(Self {
             matches: total,

@@ -24,8 +24,7 @@ impl Replacement {
         // Pages like that of the cluster must open without a leader.
         let found = read_if_visible(api, invitations::READ.of(reader).stale()).await?;
         let latest = found.and_then(|found| {
-            let used = found.replacements();
-            let used = used.filter(|it| it.state == InvitationState::Used).last();
+            let used = found.replacements().filter(|it| it.state == InvitationState::Used).last();
             found.open_replacement().or(used).cloned()
         });
         let Some((owner, latest)) = latest.and_then(|it| Some((it.asked_by.clone()?, it))) else {

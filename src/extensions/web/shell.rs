@@ -58,8 +58,7 @@ pub(crate) enum MenuPlace {
 impl Shell {
     /// Builds the shell of a page. `status` is `None` if the reader may not see it.
     pub(crate) fn new(status: Option<&ClusterStatus>, request: &BrowserRequest<'_>, place: MenuPlace) -> Self {
-        let level = status.and_then(|status| status.level.as_ref());
-        let level = level.map_or(Level::One, |it| Level::reported(it.number));
+        let level = status.and_then(|status| status.level.as_ref()).map_or(Level::One, |it| Level::reported(it.number));
         Self {
             level,
             cluster: status.map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),

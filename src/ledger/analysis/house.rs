@@ -32,8 +32,7 @@ fn agreement() -> Agreement {
 
 #[test]
 fn nine_in_ten_members_are_grouped_with_their_party() {
-    let parties = (0..).map(voter).zip(members().map(|(party, _)| party));
-    let parties: BTreeMap<AgentId, &str> = parties.collect();
+    let parties: BTreeMap<AgentId, &str> = (0..).map(voter).zip(members().map(|(party, _)| party)).collect();
     let clusters = agreement().clusters(NonZeroUsize::new(2).unwrap(), 12);
     let found: Vec<_> = clusters
         .groups

@@ -74,8 +74,7 @@ impl Panel {
         seed: u32,
     ) -> Self {
         let places = proposals.len();
-        let voters = voters.map(|(id, taken)| (id, taken.sides(places)));
-        let voters: Vec<_> = voters.collect();
+        let voters: Vec<_> = voters.map(|(id, taken)| (id, taken.sides(places))).collect();
         let sample = Sample { voters: u64::try_from(among).unwrap_or(u64::MAX), compared: count(voters.iter()), seed };
         Self { proposals, voters, sample: Some(sample).filter(|sample| sample.compared < sample.voters) }
     }
@@ -90,8 +89,7 @@ impl Panel {
         let places = self.proposals.iter().zip(0..);
         let counted = places.filter(|(proposal, _)| counts(**proposal));
         let counted = Bits::new(self.proposals.len(), counted.map(|(_, index)| index));
-        let voters = self.voters.iter();
-        let voters = voters.map(|(id, sides)| (id.clone(), sides.only(&counted)));
+        let voters = self.voters.iter().map(|(id, sides)| (id.clone(), sides.only(&counted)));
         Agreement::new(voters.collect())
     }
 
@@ -127,10 +125,8 @@ impl History {
             SidesTaken { favour, against }.sides(places.len())
         };
         let answers_min = draw.answers_min as usize;
-        let voters = self.voters.iter();
-        let voters = voters.filter(|(_, voter)| voter.answers.len() >= answers_min);
-        let voters = voters.take(draw.voters_max.saturating_add(1));
-        let voters = voters.map(|(id, voter)| (id.clone(), sides(voter)));
+        let voters = self.voters.iter().filter(|(_, voter)| voter.answers.len() >= answers_min);
+        let voters = voters.take(draw.voters_max.saturating_add(1)).map(|(id, voter)| (id.clone(), sides(voter)));
         let voters: Vec<_> = voters.collect();
         (voters.len() <= draw.voters_max).then_some(Panel { proposals, voters, sample: None })
     }

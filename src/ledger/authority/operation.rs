@@ -377,8 +377,7 @@ impl OperationSpec {
 
 /// Returns the canonical JSON of an operation's document, which is signed.
 pub(crate) fn written(operation: &impl Serialize) -> String {
-    let text = serde_json::to_string(operation);
-    let text = text.expect("operations have only members that JSON can write");
+    let text = serde_json::to_string(operation).expect("operations have only members that JSON can write");
     canonicalize(&text, DEPTH_MAX).expect("what serde_json writes is JSON")
 }
 

@@ -155,8 +155,7 @@ impl Ledger {
     fn approvers_under(&self, rule: &ApprovalRuleRecord, requester: &Principal) -> Vec<AgentId> {
         let has_committee = self.committee.is_some();
         let members = self.members_of(rule.space.as_ref());
-        let asked = members.filter(|agent| rule.asks(agent, has_committee));
-        let asked = asked.map(|agent| agent.id.clone());
+        let asked = members.filter(|agent| rule.asks(agent, has_committee)).map(|agent| agent.id.clone());
         asked.filter(|id| *requester != Principal::Agent(id.clone())).collect()
     }
 

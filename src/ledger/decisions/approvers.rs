@@ -143,8 +143,7 @@ impl Ledger {
     }
 
     fn approvals_in(&self, no: ProposalNo, groups: &RuleGroups, voting: &Voting) -> Vec<GivenApproval<'_>> {
-        let answers = voting.casts();
-        let answers = answers.map(|(agent, cast, own)| (agent, cast.number, own.side, own.excluded));
+        let answers = voting.casts().map(|(agent, cast, own)| (agent, cast.number, own.side, own.excluded));
         self.approvals_among(no, groups, answers)
     }
 

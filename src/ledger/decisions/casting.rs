@@ -162,8 +162,7 @@ impl Ledger {
         {
             return Ok(BallotCheck::Repeated(receipt));
         }
-        let counted = elector.and_then(|elector| voting.cast_of(elector));
-        let counted = counted.map(|cast| checked.stored_as(cast.number));
+        let counted = elector.and_then(|elector| voting.cast_of(elector)).map(|cast| checked.stored_as(cast.number));
         let earlier = EarlierBallots::read(tx, same_id, counted)?;
         check_binding(checked, voter, proposal, voting, tx.time)?;
         let elector = self.check_elector(tx, checked, voter, proposal, voting, elector)?;
@@ -202,8 +201,7 @@ impl Ledger {
             return Err(Refusal::mismatch("aud", checked.cluster_id, self.trust.cluster_id).into());
         }
         let agent = || checked.voter.to_string();
-        let voter = self.agents.get(&checked.voter);
-        let voter = voter.ok_or_else(|| Refusal::UnknownVoter { agent: agent() })?;
+        let voter = self.agents.get(&checked.voter).ok_or_else(|| Refusal::UnknownVoter { agent: agent() })?;
         let by = Principal::Agent(checked.voter.clone());
         self.check_reader(&by, &[])?;
         self.check_space(tx, &by, &[Subject::Proposal(checked.proposal)])?;
@@ -296,8 +294,7 @@ impl Ledger {
         let checked = signed.ballot();
         let no = checked.proposal;
         let level = self.core.level;
-        let words = ballot.justification.as_deref();
-        let words = words.map(|text| justification(text, level));
+        let words = ballot.justification.as_deref().map(|text| justification(text, level));
         let number = self.next_ballot(no);
         let voting = self.agenda.voting_mut(no);
         let voting = voting.expect("the ballot was checked against this voting");

@@ -134,8 +134,7 @@ impl Ledger {
             let (report, stake) = (agent.report(), agent.stake());
             report.is_some_and(|report| report.measured_at > now) || stake.is_some_and(|stake| stake.measured_at > now)
         };
-        let ahead = self.agents.iter().filter(is_ahead);
-        let ahead: Vec<_> = ahead.map(|agent| agent.id.clone()).collect();
+        let ahead: Vec<_> = self.agents.iter().filter(is_ahead).map(|agent| agent.id.clone()).collect();
         for id in ahead {
             let Some(mut agent) = tx.read::<AgentRecord>(&key::agent(&id))? else {
                 continue;

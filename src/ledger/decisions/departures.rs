@@ -36,8 +36,7 @@ impl Ledger {
         };
         let (no, may_vote, cause) = (agent.no, agent.standing.may_vote(), agent.departure_cause());
         let votings = self.agenda.votings_mut();
-        let own = votings.filter_map(|(proposal, voting)| voting.index_of(no).map(|_| proposal));
-        let own: Vec<_> = own.collect();
+        let own: Vec<_> = votings.filter_map(|(proposal, voting)| voting.index_of(no).map(|_| proposal)).collect();
         for proposal in own.iter().copied() {
             if let Some(voting) = self.agenda.voting_mut(proposal) {
                 voting.set_may_vote(no, may_vote);

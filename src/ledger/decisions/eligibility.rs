@@ -63,8 +63,7 @@ pub(crate) fn ineligibility_of(
 /// Returns the time at which a proposal's electorate was fixed: the opening of its first round. Later rounds have the
 /// same electors.
 fn frozen_at(archive: &dyn Archive, proposal: &ProposalRecord) -> Result<Option<LedgerTime>, ArchiveError> {
-    let first = RoundRecord::read(archive, &key::round(proposal.no, 1))?;
-    let first = first.map(|round| round.opened_at);
+    let first = RoundRecord::read(archive, &key::round(proposal.no, 1))?.map(|round| round.opened_at);
     Ok(first.or(proposal.frozen.as_ref().map(|frozen| frozen.opened_at)))
 }
 

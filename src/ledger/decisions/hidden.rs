@@ -124,8 +124,7 @@ impl<'a> HiddenAnswerFilter<'a> {
         key: &[u8],
         value: &'v [u8],
     ) -> Result<Option<Cow<'v, [u8]>>, ArchiveError> {
-        let number = key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
-        let number = number.unwrap_or_default();
+        let number = key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes)).unwrap_or_default();
         match table.answers() {
             Answers::OfProposal => match self.hidden(ProposalNo(number))? {
                 Some(hidden) => self.show_part(hidden, table, key, value),

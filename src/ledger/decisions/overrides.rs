@@ -75,8 +75,7 @@ impl<'a> SignedOverride<'a> {
         let statement = Jws::parse(jws, Typ::OVERRIDE, STATEMENT_BYTES_MAX).map_err(bad)?;
         let claims: OverrideClaims = statement.claims().map_err(bad)?;
         claims.reason.check("reason")?;
-        let agent = claims.sub.parse();
-        let agent = agent.map_err(|_| Refusal::unknown_agent(&claims.sub))?;
+        let agent = claims.sub.parse().map_err(|_| Refusal::unknown_agent(&claims.sub))?;
         let rule = claims.rule.parse();
         let rule = rule.map_err(|_| Refusal::invalid("rule", Reason::NotAName))?;
         Ok(Self { statement, claims, agent, rule })
@@ -187,8 +186,7 @@ impl Ledger {
             Some(key) => *key,
             None => {
                 let retired = tx.read::<RetiredKeyRecord>(&key::kid(kid))?;
-                let own = retired.filter(|retired| retired.agent == agent.id);
-                let own = own.map(|retired| *retired.key.public_key());
+                let own = retired.filter(|retired| retired.agent == agent.id).map(|retired| *retired.key.public_key());
                 own.ok_or_else(|| Refusal::other_key(*kid, *agent.key.kid()))?
             }
         };

@@ -380,8 +380,7 @@ impl Ledger {
             Some(meeting) => VoteSetting::Meeting(meeting),
             None => self.setting_of(tx, &document, &record)?,
         };
-        let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?;
-        let settings = settings.unwrap_or_default();
+        let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?.unwrap_or_default();
         let opening = self.freeze(&record, &document, &settings, policy, tx.time, setting)?;
         self.check_tiers(tx, &record, &document, &text)?.store(tx);
         let (no, planned) = (record.no, record.next_at.take());
@@ -466,8 +465,7 @@ impl Ledger {
                 true => Reason::SecretElectorateTooSmall { found, min },
                 false => Reason::ElectorateTooSmall { found, min },
             };
-            let detail = self.empty_group(document).map(Reason::EmptyGroup);
-            let detail = detail.unwrap_or(too_small);
+            let detail = self.empty_group(document).map(Reason::EmptyGroup).unwrap_or(too_small);
             return Err(Refusal::violation("min_participants", detail));
         }
         if self.core.level.requires_eligible_voters() {

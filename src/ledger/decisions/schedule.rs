@@ -192,8 +192,7 @@ impl Ledger {
             // A new policy may have a voting period that is longer than the interval.
             repeats.check(&document, policy, series.since)?;
         }
-        let space = document.space.as_ref().and_then(|id| self.spaces.get(id));
-        let space = space.cloned();
+        let space = document.space.as_ref().and_then(|id| self.spaces.get(id)).cloned();
         if let Some(space) = &space {
             // The limit of undecided proposals is not checked again. Otherwise other proposals could end the series.
             space.check_room(text.len())?;

@@ -187,8 +187,7 @@ impl Ledger {
         for (row_key, ballot) in rows {
             let ballot = ballot?;
             *after = last_number(&row_key, "ballot")?;
-            let reason = ballot.justification.map(|_| tx.archive.get(Table::Texts, &row_key));
-            let reason = reason.transpose()?.flatten();
+            let reason = ballot.justification.map(|_| tx.archive.get(Table::Texts, &row_key)).transpose()?.flatten();
             if reason.is_some() {
                 tx.delete(Table::Texts, row_key.clone());
             }

@@ -317,8 +317,7 @@ impl Document {
             fields.remove(name);
         }
         if let Some(metadata) = fields.remove("metadata") {
-            let settings = serde_json::from_str::<Fields>(metadata.get());
-            let mut settings = settings.unwrap_or_default();
+            let mut settings = serde_json::from_str::<Fields>(metadata.get()).unwrap_or_default();
             settings.retain(|name, _| name == "aegis");
             fields.insert("metadata".to_owned(), raw(&settings));
         }
@@ -334,8 +333,7 @@ impl Document {
             }
         }
         let with_content = written(&fields);
-        let approval = fields.get("content");
-        let approval = approval.and_then(|content| Approval::read(content.get()).ok());
+        let approval = fields.get("content").and_then(|content| Approval::read(content.get()).ok());
         let content = approval.map_or_else(
             || json!({}),
             |approval| {

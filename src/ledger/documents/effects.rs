@@ -76,8 +76,7 @@ const STANDINGS: [(&str, Standing); 5] = [
 ];
 
 fn standing_after(action: &str) -> Option<Standing> {
-    let mut standings = STANDINGS.into_iter();
-    standings.find_map(|(name, standing)| (name == action).then_some(standing))
+    STANDINGS.into_iter().find_map(|(name, standing)| (name == action).then_some(standing))
 }
 
 impl LedgerChange {

@@ -109,8 +109,7 @@ impl Ledger {
     /// Checks a policy before it is installed: its settings, and the agents that it names.
     pub(crate) fn check_policy(&self, policy: &Policy) -> Result<(), Refusal> {
         policy.check()?;
-        let named = [&policy.reviewers, &policy.trusted];
-        let named = named.into_iter().flatten().chain(&policy.arbiter);
+        let named = [&policy.reviewers, &policy.trusted].into_iter().flatten().chain(&policy.arbiter);
         named.into_iter().try_for_each(|id: &AgentId| {
             let agent = self.present_agent(id)?;
             if self.core.level.requires_attested_agents_in_policies() && !self.can_be_elector(agent) {
@@ -129,8 +128,7 @@ impl Ledger {
         proposal: Option<ProposalNo>,
     ) -> Option<Policy> {
         let name = policy.name.clone();
-        let before = self.policies.newest.get(&name);
-        let before = before.map(|record| record.policy.clone());
+        let before = self.policies.newest.get(&name).map(|record| record.policy.clone());
         let version = before.as_ref().map_or(0, |policy| policy.version);
         policy.version = version.saturating_add(1);
         let record = PolicyRecord { policy, since: tx.time, proposal };

@@ -116,8 +116,7 @@ impl Repeats {
             let opens_at = self.every.after(first, number.saturating_sub(1), zone)?;
             Some((number, opens_at))
         });
-        let next = votes.find(|vote| vote.is_none_or(|(_, opens_at)| opens_at > now));
-        let next = next.flatten();
+        let next = votes.find(|vote| vote.is_none_or(|(_, opens_at)| opens_at > now)).flatten();
         next.filter(|(_, opens_at)| self.until.is_none_or(|until| *opens_at <= until))
     }
 }

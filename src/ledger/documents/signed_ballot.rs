@@ -124,8 +124,7 @@ impl SignedBallot {
 
     /// Verifies the signatures of several ballots at once. If one signature or hint is wrong, none counts as verified.
     pub(crate) fn verify_together(ballots: &[(&Self, &PublicKey, SignatureHint)]) {
-        let batch = ballots.iter();
-        let batch = batch.map(|(signed, key, hint)| signed.statement.in_batch(key, *hint));
+        let batch = ballots.iter().map(|(signed, key, hint)| signed.statement.in_batch(key, *hint));
         if batch.collect::<Option<Vec<_>>>().is_some_and(|batch| verify_batch(&batch)) {
             for (signed, key, hint) in ballots {
                 signed.signer.get_or_init(|| (**key, Some(*hint)));
@@ -147,8 +146,7 @@ fn parse_statement(jws: &str) -> Result<Jws<'_>, Refusal> {
 }
 
 fn read_at(level: Level, statement: &Jws<'_>) -> Result<CheckedBallot, Refusal> {
-    let claims = level.vote_claims(statement);
-    let claims = claims.map_err(|error| Refusal::bad_signature(&error))?;
+    let claims = level.vote_claims(statement).map_err(|error| Refusal::bad_signature(&error))?;
     CheckedBallot::check(level, claims, *statement.kid())
 }
 

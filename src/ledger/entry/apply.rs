@@ -338,8 +338,7 @@ impl Ledger {
             return Some(self.core.time);
         }
         let proposal = self.agenda.first_due().map(|(due, _)| due);
-        let due = proposal.into_iter().chain(self.next_deciders_at());
-        let due = due.chain(self.next_key_step_at());
+        let due = proposal.into_iter().chain(self.next_deciders_at()).chain(self.next_key_step_at());
         let due = due.chain(self.signers.next_expiry(self.core.time));
         due.chain(self.erasures.next_at()).min()
     }

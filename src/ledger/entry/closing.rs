@@ -265,8 +265,7 @@ impl Ledger {
         if self.committee.is_none() {
             return self.follow(tx, record, ordinal, &closing, false);
         }
-        let change = record.committee_change().cloned();
-        let change = change.filter(|_| outcome == Outcome::Approved);
+        let change = record.committee_change().cloned().filter(|_| outcome == Outcome::Approved);
         let decides = u64::from(change.is_some());
         self.core.changes_waiting = self.core.changes_waiting.saturating_add(decides);
         let waiting = UncertifiedRecord { proposal: no, change, tree_root: self.tree.root() };
@@ -284,8 +283,7 @@ impl Ledger {
     ) -> Result<ClosingRecord, ArchiveError> {
         let record = &proposal.record;
         let no_ballots = Frontier::default();
-        let ballots = proposal.voting.as_ref().map(|voting| &voting.ballots);
-        let ballots = ballots.unwrap_or(&no_ballots);
+        let ballots = proposal.voting.as_ref().map(|voting| &voting.ballots).unwrap_or(&no_ballots);
         let evidence = match proposal.voting {
             Some(_) => tx.round_evidence(record.no, record.round)?,
             None => Vec::new(),

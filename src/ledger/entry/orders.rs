@@ -153,8 +153,7 @@ fn figures(report: &Report) -> ReportClaims {
 
 fn read_figures(level: Level, claims: &ReportClaims) -> Result<Report, Refusal> {
     let figure = |field: &str, text: &str| {
-        let number = level.fraction(text);
-        let number = number.map_err(|_| Refusal::invalid(field, Reason::NotAFigure(shorten(text, 40))));
+        let number = level.fraction(text).map_err(|_| Refusal::invalid(field, Reason::NotAFigure(shorten(text, 40))));
         number.map(|Ppb(ppb)| ppb)
     };
     Ok(Report {

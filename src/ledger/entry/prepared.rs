@@ -48,8 +48,7 @@ impl Ledger {
             Some((signed, self.key_of_new(signed.ballot())?, *hint))
         });
         let keyed: Vec<_> = keyed.collect();
-        let hinted = keyed.iter();
-        let hinted = hinted.filter_map(|&(signed, key, hint)| Some((signed, key, hint?.signature)));
+        let hinted = keyed.iter().filter_map(|&(signed, key, hint)| Some((signed, key, hint?.signature)));
         SignedBallot::verify_together(&hinted.collect::<Vec<_>>());
         for (signed, key, hint) in keyed {
             if signed.verify(key, &Signatures::default()).is_ok()

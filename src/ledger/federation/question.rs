@@ -135,8 +135,7 @@ impl BodyVote {
     }
 
     fn read_parent(&self, text: &str) -> Result<Document, FederationFault> {
-        let parent = Document::parse(text).ok();
-        let parent = parent.filter(|_| Digest::of(text) == self.document_sha256);
+        let parent = Document::parse(text).ok().filter(|_| Digest::of(text) == self.document_sha256);
         let parent = parent.ok_or(FederationFault::OtherText)?;
         if !PARENT_METHODS.iter().any(|it| it.as_str() == self.terms.method) {
             return Err(FederationFault::Method);

@@ -119,8 +119,7 @@ impl BodyReport {
 
     /// Returns the first line of the reason.
     pub fn count(&self) -> String {
-        let votes = self.votes.iter();
-        let votes: String = votes.map(|(choice, heads)| format!("{heads} {choice}, ")).collect();
+        let votes: String = self.votes.iter().map(|(choice, heads)| format!("{heads} {choice}, ")).collect();
         format!("{votes}of {} members", self.members)
     }
 }

@@ -44,8 +44,7 @@ impl Operation for SetHostName {
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;
         Self::admit(ledger, tx, caller, about, Reason::SetHostNames)?;
-        let space = ledger.spaces.named(&self.space);
-        let space = space.ok_or_else(|| unknown(&self.space))?.id.clone();
+        let space = ledger.spaces.named(&self.space).ok_or_else(|| unknown(&self.space))?.id.clone();
         tx.record_space(&space);
         if let Some(host) = &self.host {
             if !is_host_name(host) {

@@ -129,8 +129,7 @@ impl Operation for SetLogo {
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let space = admitted_space::<Self>(ledger, tx, caller, &self.space)?;
-        let logo = self.logo.map(|text| decoded_logo(space.clone(), &text));
-        let logo = logo.transpose()?;
+        let logo = self.logo.map(|text| decoded_logo(space.clone(), &text)).transpose()?;
         let before = tx.look(space.as_ref())?;
         let after = LookRecord { logo: logo.as_ref().map(|(summary, _)| *summary), ..before.clone() };
         ledger.replace_look(tx, space.as_ref(), &before, &after)?;

@@ -92,8 +92,7 @@ impl Ledger {
     fn closings_of(&self, tx: &Transaction<'_>, record: &MeetingRecord) -> Result<Vec<VoteClosing>, CommandError> {
         let mut closings = Vec::new();
         for proposal in record.items.iter().map(|item| item.proposal) {
-            let closed = self.stored_proposal(tx, proposal)?.closed;
-            let closed = closed.filter(|closed| closed.outcome != Outcome::Expired);
+            let closed = self.stored_proposal(tx, proposal)?.closed.filter(|closed| closed.outcome != Outcome::Expired);
             closings.extend(closed.map(|closed| VoteClosing {
                 proposal,
                 ordinal: closed.ordinal,

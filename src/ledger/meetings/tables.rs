@@ -27,8 +27,7 @@ pub struct AdoptedRules {
 impl AdoptedRules {
     /// Returns true if other rules have replaced those of a meeting before its start, so that it cannot take place.
     pub fn voids(&self, meeting: &Meeting) -> bool {
-        let mut earlier = self.earlier.iter();
-        earlier.any(|(no, until)| *no == meeting.basis.adopted_by && *until < meeting.plan.starts_at)
+        self.earlier.iter().any(|(no, until)| *no == meeting.basis.adopted_by && *until < meeting.plan.starts_at)
     }
 }
 
@@ -63,8 +62,7 @@ impl MeetingRecord {
     }
 
     pub(crate) fn amendments_of(&self, motion: ProposalNo) -> impl Iterator<Item = ProposalNo> {
-        let items = self.items.iter();
-        items.filter(move |item| item.links.motion() == Some(motion)).map(|item| item.proposal)
+        self.items.iter().filter(move |item| item.links.motion() == Some(motion)).map(|item| item.proposal)
     }
 
     /// Returns an item, the one of which it is a copy, and so on.
@@ -83,8 +81,7 @@ impl MeetingRecord {
 
     /// Returns all proposals with which the meeting has put the same item, the oldest first.
     pub fn versions(&self, no: ProposalNo) -> impl Iterator<Item = &AgendaItem> {
-        let first = self.sources(Some(no)).last().into_iter();
-        first.flat_map(|first| self.versions_of(first.digest))
+        self.sources(Some(no)).last().into_iter().flat_map(|first| self.versions_of(first.digest))
     }
 
     /// Returns false if the rules allow only votes that the notice has named, and it has left this one out.

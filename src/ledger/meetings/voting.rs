@@ -258,8 +258,7 @@ impl Ledger {
 
     /// Cancels the open votes of meetings after a restore, which may have lost ballots, departures and last calls.
     pub(crate) fn cancel_votes_of_meetings(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
-        let open = self.agenda.records().filter(|it| it.is_open_in_meeting());
-        let open: Vec<_> = open.map(|record| record.no).collect();
+        let open: Vec<_> = self.agenda.records().filter(|it| it.is_open_in_meeting()).map(|record| record.no).collect();
         open.into_iter().try_for_each(|no| self.close(tx, no, Outcome::Cancelled))
     }
 

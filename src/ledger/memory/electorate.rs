@@ -105,8 +105,7 @@ impl Transaction<'_> {
                 false => high = middle,
             }
         }
-        let part = self.part::<ElectorateRecord>(proposal.no, low)?;
-        let part = part.unwrap_or_default();
+        let part = self.part::<ElectorateRecord>(proposal.no, low)?.unwrap_or_default();
         let before = to_usize(low).saturating_mul(PART_LEN);
         let index = |within| ElectorIndex::try_from(before.saturating_add(within)).unwrap_or(ElectorIndex::MAX);
         let found = part.binary_search_by(|elector| elector.id.cmp(agent));

@@ -97,14 +97,12 @@ impl KeyStock {
 
     /// Returns the shares of a key that is ready or in use.
     pub(crate) fn shares_of(&self, key: JointKey) -> Option<&JointKeyRecord> {
-        let mut keys = self.keys.values();
-        keys.find(|it| !it.is_being_made() && it.key() == Some(key))
+        self.keys.values().find(|it| !it.is_being_made() && it.key() == Some(key))
     }
 
     /// Returns the new shares of this key that the seats are making.
     pub(crate) fn new_shares_of(&self, joint_key: &JointKeyRecord) -> Option<&JointKeyRecord> {
-        let mut keys = self.keys.values();
-        keys.find(|it| it.previous.as_ref().is_some_and(|previous| previous.id == joint_key.id))
+        self.keys.values().find(|it| it.previous.as_ref().is_some_and(|previous| previous.id == joint_key.id))
     }
 
     /// Returns true if a secret vote is repeated as soon as a joint key is ready.
@@ -131,8 +129,7 @@ impl KeyStock {
 
     /// Returns the new key for secret votes that the seats are making.
     pub(crate) fn being_made(&self) -> Option<&JointKeyRecord> {
-        let mut keys = self.keys.values();
-        keys.find(|it| it.is_being_made() && it.previous.is_none() && !it.id.is_for_signing())
+        self.keys.values().find(|it| it.is_being_made() && it.previous.is_none() && !it.id.is_for_signing())
     }
 
     pub(crate) fn correct_time(&mut self, tx: &mut Transaction<'_>) {

@@ -175,8 +175,7 @@ impl OptionLookup<'_> {
         let (Some((side, spent)), None) = (sides.next(), sides.next()) else {
             return Err(refuse());
         };
-        let side = Choice::parse(side).filter(|side| *side != Choice::Abstain);
-        let side = side.ok_or_else(refuse)?;
+        let side = Choice::parse(side).filter(|side| *side != Choice::Abstain).ok_or_else(refuse)?;
         check_spent(u64::from(*spent), *spent == 0, credits)?;
         Ok(Marks::Credits(side, *spent))
     }

@@ -281,8 +281,7 @@ impl Poll {
 
     /// Excludes an elector's ballot from the count. It still counts towards the quorum.
     fn exclude(&mut self, index: ElectorIndex) {
-        let departed = self.departures.keys().copied();
-        let departed = departed.filter(|elector| self.counted_through(*elector) == Some(index));
+        let departed = self.departures.keys().copied().filter(|elector| self.counted_through(*elector) == Some(index));
         let affected: BTreeSet<_> = departed.chain(self.followers(index)).collect();
         let affected = Vec::from_iter(affected);
         self.count(&affected, false);

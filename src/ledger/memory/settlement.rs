@@ -129,8 +129,7 @@ impl Ledger {
     /// Returns the chores that a final closing requires.
     fn chores_of(&mut self, tx: &mut Transaction<'_>, ordinal: Ordinal) -> Result<Vec<Chore>, ArchiveError> {
         let missing = |what: &str| ArchiveError { reason: format!("closing {} is final and has no {what}", ordinal.0) };
-        let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?;
-        let closing = closing.ok_or_else(|| missing("record"))?;
+        let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.ok_or_else(|| missing("record"))?;
         let no = closing.proposal;
         let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
         let frozen = record.and_then(|record| record.frozen);

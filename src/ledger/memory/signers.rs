@@ -99,8 +99,7 @@ impl Signers {
 
     pub(crate) fn give_up_expired(&mut self, tx: &mut Transaction<'_>) {
         let now = tx.time;
-        let expired = self.unfinished.iter();
-        let expired = expired.filter(|(_, started)| expiry(**started, now) <= now);
+        let expired = self.unfinished.iter().filter(|(_, started)| expiry(**started, now) <= now);
         for id in expired.map(|(id, _)| *id).collect::<Vec<_>>() {
             self.end_signing(tx, id);
         }

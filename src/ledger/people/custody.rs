@@ -48,11 +48,9 @@ impl Operation for RefuseKey {
         let Self { agent: id, kid } = self;
         let refused = Reason::RefuseKey(id.clone());
         Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), refused)?;
-        let record = tx.read::<AgentRecord>(&key::agent(&id))?;
-        let mut record = record.ok_or_else(|| Refusal::unknown_agent(&id))?;
+        let mut record = tx.read::<AgentRecord>(&key::agent(&id))?.ok_or_else(|| Refusal::unknown_agent(&id))?;
         let now = tx.time;
-        let mut given = record.given_keys.iter_mut();
-        let given = given.find(|given| given.kid == kid && given.at > now);
+        let given = record.given_keys.iter_mut().find(|given| given.kid == kid && given.at > now);
         let given = given.ok_or_else(|| Refusal::invalid("kid", Reason::NotGiven))?;
         given.at = TimedKey::NEVER;
         // The agent can now refuse keys with its revoked keys without a time limit. With a limit, a thief could wait

@@ -75,9 +75,7 @@ impl Operation for NameDeciders {
         deciders.sort_unstable();
         ledger.check_deciders(&deciders)?;
         let mut record = ledger.deciders.clone();
-        let signed = caller.statement;
-        let signed = signed.map(|statement| SignedDeciderList::read(statement, document));
-        let signed = signed.transpose()?;
+        let signed = caller.statement.map(|statement| SignedDeciderList::read(statement, document)).transpose()?;
         let mut naming = record.take_unsigned(&deciders, signed.as_ref());
         if let Some(same) = record.newest().filter(|newest| newest.deciders == deciders) {
             same.add(signed);
@@ -124,8 +122,7 @@ impl Operation for RefuseDeciders {
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::RefuseDeciders)?;
         let id = caller.agent(Reason::RefuseDeciders)?;
         let mut record = ledger.deciders.clone();
-        let next = record.next.as_mut();
-        let next = next.ok_or_else(|| Refusal::violation("deciders", Reason::NoNewDeciders))?;
+        let next = record.next.as_mut().ok_or_else(|| Refusal::violation("deciders", Reason::NoNewDeciders))?;
         // Agents who have refused the list may have been replaced as deciders.
         next.refused_by.retain(|agent| ledger.decides(agent));
         if !next.refused_by.contains(id) {

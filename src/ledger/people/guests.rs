@@ -125,8 +125,7 @@ impl Ledger {
         }
         let count = entries.saturating_mul(GUESTS_PER_ENTRY);
         for id in self.agents.some_removed_guests(tx.index, count) {
-            let guest = self.agents.get(&id).map(|guest| guest.no);
-            let guest = guest.filter(|_| self.removed_host(&id).is_some());
+            let guest = self.agents.get(&id).map(|guest| guest.no).filter(|_| self.removed_host(&id).is_some());
             if guest.is_some_and(|guest| !self.agenda.has_elector(guest)) {
                 self.delete_guest(tx, &id)?;
             }

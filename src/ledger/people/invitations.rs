@@ -95,8 +95,7 @@ impl Operation for RecordInvitations {
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let about = PermissionSubject::Nothing;
         Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
-        let records = self.invitations.iter();
-        let records = records.map(|signed| self.record_with(ledger, tx, signed));
+        let records = self.invitations.iter().map(|signed| self.record_with(ledger, tx, signed));
         for record in records.collect::<Result<Vec<_>, _>>()? {
             tx.put(key::agent(&record.agent), &record);
             if let Some(by) = self.asked_by.clone().filter(|_| self.adds_keys) {
@@ -230,8 +229,7 @@ impl Operation for UseInvitation {
         let (id, about) = (self.agent.clone(), PermissionSubject::Nothing);
         Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
         let mut record = ledger.invitations_of(tx, &id)?;
-        let open = record.open();
-        let open = open.filter(|open| open.digest == self.digest && tx.time < open.expires_at);
+        let open = record.open().filter(|open| open.digest == self.digest && tx.time < open.expires_at);
         let open = open.ok_or(InvitationFault::NotOpen)?;
         open.end = Some((InvitationEnd::Used, tx.time));
         let invitation = open.clone();

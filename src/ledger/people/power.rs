@@ -93,8 +93,7 @@ impl Ledger {
         if host.is_guest()
             && let Ok(first) = format!("{}:", host.id).parse::<AgentId>()
         {
-            let hosted = self.agents.from(first);
-            let hosted = hosted.take_while(|agent| agent.id.is_of(&host.id));
+            let hosted = self.agents.from(first).take_while(|agent| agent.id.is_of(&host.id));
             host_and_guests.extend(hosted.filter(|agent| agent.is_guest()));
         }
         host_and_guests
@@ -132,8 +131,7 @@ impl Ledger {
         source: PowerSource,
         now: LedgerTime,
     ) -> Result<ElectorateRecord, Refusal> {
-        let residents = self.members_of(document.space.as_ref());
-        let residents = residents.filter(|agent| !agent.is_guest());
+        let residents = self.members_of(document.space.as_ref()).filter(|agent| !agent.is_guest());
         let members: Vec<&AgentSummary> = match &document.electorate {
             None => residents.collect(),
             Some(Electorate::Agents(ids)) => {
@@ -203,8 +201,7 @@ impl Ledger {
             .map(|(before, _)| before)
             .zip(0..)
             .collect();
-        let electors = (0..).zip(electorate.electors);
-        let electors = electors.filter(|(before, _)| new_indices.contains_key(before));
+        let electors = (0..).zip(electorate.electors).filter(|(before, _)| new_indices.contains_key(before));
         ElectorateRecord {
             electors: electors
                 .map(|(_, elector)| Elector {

@@ -384,8 +384,7 @@ impl Ledger {
     /// Returns the number of bytes that a ballot adds to its space's size. It must not depend on a hidden answer:
     /// members see the size, and a statement with `against` is longer than one with `for`.
     pub(crate) fn bytes_of(&self, ballot: &Ballot, hides_answers: bool) -> usize {
-        let reason = ballot.justification.as_ref();
-        let reason = reason.filter(|_| self.core.level.counts_justification_sizes());
+        let reason = ballot.justification.as_ref().filter(|_| self.core.level.counts_justification_sizes());
         self.counted_bytes(ballot.jws.len(), reason.map_or(0, String::len), hides_answers)
     }
 

@@ -605,8 +605,7 @@ pub fn rounds(
     let after = after.map(|round| key::round(no, round));
     let rows = Rows::under(Table::Rounds, &key::proposal(no), after.as_deref());
     rows.page(archive, limit, |row_key, value| {
-        let number = row_key.last_chunk().map(|bytes| u32::from_be_bytes(*bytes));
-        let number = number.unwrap_or_default();
+        let number = row_key.last_chunk().map(|bytes| u32::from_be_bytes(*bytes)).unwrap_or_default();
         Ok((number, Some((number, RoundRecord::decode(value)?))))
     })
 }

@@ -92,8 +92,7 @@ impl Decryption {
         for partial in &self.partial_decryptions {
             partial.verify(record, sums, &context).map_err(DecryptionFault::False)?;
         }
-        let decrypted = record.combine(sums, &self.partial_decryptions);
-        let decrypted = decrypted.map_err(DecryptionFault::Combine)?;
+        let decrypted = record.combine(sums, &self.partial_decryptions).map_err(DecryptionFault::Combine)?;
         let voters = recounted.tally().heads_cast();
         let votes = decrypted.iter().map(|sum| sum.count(voters));
         votes.collect::<Option<_>>().ok_or(DecryptionFault::Numbers)

@@ -80,8 +80,7 @@ impl Recount {
         let written = |counting: CountingSettings| Value::from(counting.to_json()).to_string();
         let (stated, asked) = (written(frozen.counting), written(settings.counting));
         compare([("settings", stated, asked)], terms_differ)?;
-        let of_document = settings.check_counting(document, &frozen.policy, level);
-        let of_document = of_document.map_err(RecountError::Opening)?;
+        let of_document = settings.check_counting(document, &frozen.policy, level).map_err(RecountError::Opening)?;
         if frozen.joint_key.is_some() {
             check_secret_rules(&of_document, document, &frozen.policy).map_err(RecountError::Opening)?;
         }
@@ -134,8 +133,7 @@ impl Recount {
             return Ok(());
         }
         let (opened_at, rounds) = (frozen.opened_at, frozen.max_rounds);
-        let deadline = round_ends(document, &frozen.policy, rounds, opened_at);
-        let deadline = deadline.map_err(RecountError::Opening)?;
+        let deadline = round_ends(document, &frozen.policy, rounds, opened_at).map_err(RecountError::Opening)?;
         let deadline = deadline.max(opened_at.plus_ms(frozen.round_ms_min(self.terms.is_second)));
         let (stated, recomputed) = (frozen.deadline.rfc3339(), deadline.rfc3339());
         compare([("deadline", stated, recomputed)], terms_differ)

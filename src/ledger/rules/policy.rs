@@ -241,8 +241,7 @@ impl Policy {
             return Self::all_initial();
         }
         // Votes stay final in emergencies, which close as soon as they are settled, and under the two safety presets.
-        let changes = [Category::Standard, Category::Significant, Category::Critical];
-        let changes = changes.map(Category::first_policy);
+        let changes = [Category::Standard, Category::Significant, Category::Critical].map(Category::first_policy);
         let changing = |policy: Self| Self { vote_change: changes.contains(&policy.name), ..policy };
         let exact = |policy: Self| match policy.threshold {
             // A threshold of one half means more than half, since a tie rejects. 251 of 501 votes then suffice.
@@ -252,8 +251,7 @@ impl Policy {
             }
             _ => policy,
         };
-        let all = Self::all_initial().into_iter();
-        all.map(exact).map(changing).collect()
+        Self::all_initial().into_iter().map(exact).map(changing).collect()
     }
 
     /// Returns true if two policies differ at most in their versions.

@@ -60,8 +60,7 @@ impl Ledger {
             let status = record.status;
             return Err(Refusal::IllegalTransition { proposal: no, status, action: Reason::Decrypted }.into());
         };
-        let context = statement::certified_digest(tx.archive, sealed)?;
-        let context = context.ok_or_else(|| missing(no, "certificate"))?;
+        let context = statement::certified_digest(tx.archive, sealed)?.ok_or_else(|| missing(no, "certificate"))?;
         let sum = tx.read::<EncryptedSum>(&key::proposal(no))?;
         let EncryptedSum(sums) = sum.ok_or_else(|| missing(no, "sum of its ballots"))?;
         if let Err(fault) = partial.verify(&joint_key, &sums, &context) {
@@ -83,8 +82,7 @@ impl Ledger {
             let closing = tx.read::<ClosingRecord>(&key::number(sealed.0))?;
             let closing = closing.ok_or_else(|| missing(no, "record of its closing"))?;
             // All ballots and partial decryptions were verified, so the sums are at most the number of ballots.
-            let votes = decrypt(&collected, &sums, &closing.tally);
-            let votes = votes.ok_or_else(|| missing(no, "possible result"))?;
+            let votes = decrypt(&collected, &sums, &closing.tally).ok_or_else(|| missing(no, "possible result"))?;
             self.close_decrypted(tx, record, sealed, closing, &votes)?;
         }
         Ok(Receipt::Done)

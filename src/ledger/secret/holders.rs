@@ -46,8 +46,7 @@ impl ActingKeys {
     pub(crate) fn of_seat(&self, no: SeatNo) -> impl Iterator<Item = &PublicKey> {
         let seat = self.seats.get(usize::from(no.0));
         let mut successors = self.successors.iter();
-        let successor = seat.and_then(|seat| successors.find(|it| it.name == seat.name));
-        let successor = successor.filter(|it| Some(*it) != seat);
+        let successor = seat.and_then(|seat| successors.find(|it| it.name == seat.name)).filter(|it| Some(*it) != seat);
         let seats = seat.into_iter().chain(successor);
         seats.map(|seat| seat.public_key.public_key())
     }

@@ -62,8 +62,7 @@ impl JointKeyRecord {
         if self.stage == KeyStage::Announcing {
             return None;
         }
-        let announcements = self.announcements.iter();
-        let announcements = announcements.map(|(seat, (it, _))| (*seat, it.clone()));
+        let announcements = self.announcements.iter().map(|(seat, (it, _))| (*seat, it.clone()));
         let setup = KeySetup::new(self.id.context(), self.threshold, announcements.collect());
         Some(match &self.previous {
             None => setup.ok()?,

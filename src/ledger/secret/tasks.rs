@@ -71,8 +71,7 @@ pub struct DealtShares {
 impl DealtShares {
     /// Returns the first deal that has no valid share for the seat.
     pub fn wrong_deal(&self, seat: SeatNo, secret: &KeySecret) -> Option<&Deal> {
-        let mut deals = self.deals.iter();
-        deals.find(|deal| deal.check_share(&self.setup, seat, secret).is_err())
+        self.deals.iter().find(|deal| deal.check_share(&self.setup, seat, secret).is_err())
     }
 
     /// Returns the share with which the seat decrypts.

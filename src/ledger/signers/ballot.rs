@@ -67,8 +67,7 @@ impl From<FederationFault> for Refusal {
 }
 
 fn ballot_of(vote: &BodyVote, decided: &Decided) -> Result<BodyBallot, FederationFault> {
-    let ballot = vote.ballot(&decided.statement, &decided.result);
-    let ballot = ballot.filter(|_| decided.has_support);
+    let ballot = vote.ballot(&decided.statement, &decided.result).filter(|_| decided.has_support);
     ballot.ok_or(FederationFault::NoBallot)
 }
 

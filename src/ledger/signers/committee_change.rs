@@ -75,8 +75,7 @@ impl Ledger {
             return Ok(false);
         }
         let holders = shares.confirming_seats(archive, &self.trust)?;
-        let new_shares = self.key_stock.new_shares_of(shares);
-        let new_shares = new_shares.filter(|it| it.id.epoch == present.epoch);
+        let new_shares = self.key_stock.new_shares_of(shares).filter(|it| it.id.epoch == present.epoch);
         let seats = (0..).map(SeatNo).zip(&present.seats);
         let dealers = seats.filter(|(no, seat)| {
             let has_asked = new_shares.is_some_and(|it| it.announcements.contains_key(no));

@@ -158,8 +158,8 @@ impl ContributionReader<'_> {
         let Message::Joint(message) = signable.message(Some(&key))? else {
             return Err(invalid());
         };
-        let session = SigningSession::new(shares, &signing.signer, &open.commitments, &message);
-        let session = session.map_err(|_| invalid())?;
+        let session =
+            SigningSession::new(shares, &signing.signer, &open.commitments, &message).map_err(|_| invalid())?;
         if session.verify(seat, &share).is_err() {
             return Ok(ShareResult::Invalid(open.commitments.clone()));
         }
@@ -224,8 +224,7 @@ impl ContributionReader<'_> {
             return Ok(None);
         };
         let challenge = AddressClaim::challenge(&record.id, seat_key);
-        let address = claim.proof.recover(challenge.as_bytes());
-        let address = address.ok_or_else(invalid)?;
+        let address = claim.proof.recover(challenge.as_bytes()).ok_or_else(invalid)?;
         let digest = AddressClaim::digest(&record.id, address);
         let is_signed = signature.verify(seat_key, &digest, self.signatures);
         is_signed.map_err(|_| invalid())?;

@@ -100,8 +100,7 @@ impl SignerDecision {
         let closing = ClosingRecord::read(archive, &key::number(statement.ordinal.0))?;
         let (view, closing) = (Transaction::reading(archive), closing.ok_or_else(mismatch)?);
         let result = view.full_result(statement.ordinal, &closing, terms.as_ref())?;
-        let voters = result.voters().ok();
-        let voters = voters.filter(|_| result.digest() == statement.result);
+        let voters = result.voters().ok().filter(|_| result.digest() == statement.result);
         let (all, in_favour) = voters.ok_or_else(mismatch)?;
         let found = match checked.question {
             Question::Outcome => all,

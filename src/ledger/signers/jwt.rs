@@ -121,8 +121,7 @@ impl JwtSettings {
 
     fn signing_input(&self, request: &JwtRequest, decided: &Decided, key: &PublicKey) -> Result<String, Refusal> {
         let document = &decided.document;
-        let approval = document.is_approval().then_some(&document.content);
-        let approval = approval.map(|it| Approval::read(it)).transpose()?;
+        let approval = document.is_approval().then_some(&document.content).map(|it| Approval::read(it)).transpose()?;
         let from = decided.valid_from();
         let claims = ReceiptClaims {
             action: Some(&request.action),

@@ -187,8 +187,7 @@ fn check_seats(seats: Vec<GenesisSeat>, trust: &TrustRoot) -> Result<Option<Comm
         if usize::try_from(found) != Ok(index) {
             return Err(GenesisError::SeatNumber { index, found });
         }
-        let name = seat.name.parse();
-        let name: SeatName = name.map_err(|source| GenesisError::SeatName { index, source })?;
+        let name: SeatName = seat.name.parse().map_err(|source| GenesisError::SeatName { index, source })?;
         if checked.iter().any(|other| other.name == name) {
             return Err(GenesisError::SharedName { name });
         }

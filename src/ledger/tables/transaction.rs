@@ -141,8 +141,7 @@ impl<'a> Transaction<'a> {
 }
 
 fn last_change<'a>(changes: &'a [Change], table: Table, key: &[u8]) -> Option<&'a Change> {
-    let mut changes = changes.iter();
-    changes.rfind(|change| change.table == table && change.key == key)
+    changes.iter().rfind(|change| change.table == table && change.key == key)
 }
 
 /// An archive whose single rows include these changes. Its scans do not.

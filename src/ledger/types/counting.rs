@@ -132,7 +132,6 @@ impl CountingSettings {
             ("majority", self.later.majority.map(|it| it.as_str().into())),
             ("none_of_these", self.later.none_of_these.then_some(Value::Bool(true))),
         ];
-        let fields = fields.into_iter();
-        fields.filter_map(|(name, value)| Some((name, value?)))
+        fields.into_iter().filter_map(|(name, value)| Some((name, value?)))
     }
 }

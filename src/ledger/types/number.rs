@@ -56,8 +56,7 @@ impl Ppb {
     /// Returns the product, truncated to nine decimals.
     #[must_use]
     pub fn times(self, factor: Self) -> Self {
-        let product = u128::from(self.0).saturating_mul(u128::from(factor.0));
-        let product = product.checked_div(u128::from(Self::ONE.0));
+        let product = u128::from(self.0).saturating_mul(u128::from(factor.0)).checked_div(u128::from(Self::ONE.0));
         Self(u64::try_from(product.unwrap_or(0)).unwrap_or(u64::MAX))
     }
 

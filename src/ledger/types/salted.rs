@@ -17,8 +17,7 @@ pub fn salted(text: &str, salt: [u8; SALT_CHARS / 2]) -> String {
 pub fn without_salt(text: &str) -> &str {
     // Branches on random digits would be mispredicted, and a search reads millions of them.
     let is_digit = |byte: u8| byte.is_ascii_digit() | (b'a'..=b'f').contains(&byte);
-    let found = text.strip_prefix(PREFIX);
-    let found = found.and_then(|rest| rest.split_at_checked(SALT_CHARS));
+    let found = text.strip_prefix(PREFIX).and_then(|rest| rest.split_at_checked(SALT_CHARS));
     let found = found.filter(|(salt, _)| salt.bytes().fold(true, |all, byte| all & is_digit(byte)));
     found.and_then(|(_, rest)| rest.strip_prefix('\n')).unwrap_or(text)
 }

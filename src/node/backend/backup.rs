@@ -65,8 +65,7 @@ impl Backups {
     pub(super) fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError> {
         let permit = permit(&self.live)?;
         let view = self.store.view();
-        let applied = view.applied().map_err(failed)?;
-        let applied = applied.ok_or(SaveError::NothingApplied).map_err(failed)?;
+        let applied = view.applied().map_err(failed)?.ok_or(SaveError::NothingApplied).map_err(failed)?;
         let (sender, mut receiver) = mpsc::channel(PIECES_WAITING_MAX);
         tokio::task::spawn_blocking(move || {
             send_view(&view, &sender);

@@ -131,8 +131,7 @@ impl NodeBackend {
 
 impl SampledNode for NodeBackend {
     fn held_seats(&self) -> BTreeSet<SeatNo> {
-        let seats_by_node = self.seats_by_node().into_iter();
-        seats_by_node.map(|(_, seat)| seat).collect()
+        self.seats_by_node().into_iter().map(|(_, seat)| seat).collect()
     }
 
     fn alarms(&self) -> Vec<Alarm> {

@@ -113,8 +113,7 @@ impl Writes {
         if let Some(traces) = &self.traces {
             traces.submitted(&encoded);
         }
-        let committed = self.raft.submit_for(encoded, credential).await;
-        let committed = committed.map_err(|error| self.failure(error))?;
+        let committed = self.raft.submit_for(encoded, credential).await.map_err(|error| self.failure(error))?;
         Answer::decode(&committed.answer).map(|answer| (LogIndex(committed.position.index), answer)).map_err(|error| {
             tracing::error!(
                 target: targets::BACKEND, %error,

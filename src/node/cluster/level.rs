@@ -122,8 +122,7 @@ impl Levels {
 
     /// Whether any member supports this level.
     fn is_known(&self, level: u32) -> bool {
-        let answers = self.reports.level_answers().into_iter();
-        let mut answers = answers.filter_map(|(_, answer)| answer);
+        let mut answers = self.reports.level_answers().into_iter().filter_map(|(_, answer)| answer);
         answers.any(|(report, _)| report.supported >= level)
     }
 
@@ -134,8 +133,7 @@ impl Levels {
             return Err("the ledger has not recorded the restore yet".to_owned());
         }
         let entry = Entry { principal: Principal::System, request: None, command: Command::RaiseLevel { to } };
-        let committed = self.raft.submit(entry.encode().into()).await;
-        let committed = committed.map_err(|error| error.to_string())?;
+        let committed = self.raft.submit(entry.encode().into()).await.map_err(|error| error.to_string())?;
         let answer = Answer::decode(&committed.answer).map_err(|error| error.to_string())?;
         answer.outcome.map_err(|refusal| refusal.to_string())?;
         tracing::info!(target: targets::LEVEL, to = to.number(), "raised the cluster's level");

@@ -45,8 +45,7 @@ impl Findings {
     /// `is_right` is true if f + 1 seats have this node's tables.
     pub(super) fn compared(&mut self, comparison: &TablesComparison, own: u64, is_right: bool) -> bool {
         let nodes = &comparison.nodes;
-        let own = nodes.iter().find(|node| node.id == own);
-        let own = own.and_then(|own| own.digest);
+        let own = nodes.iter().find(|node| node.id == own).and_then(|own| own.digest);
         for node in nodes {
             match node.digest.zip(own) {
                 Some((theirs, own)) if theirs == own => _ = self.differing.remove(&node.id),

@@ -92,8 +92,7 @@ impl Comparisons {
             };
             let (this, stop) = (Arc::clone(&self), stop.clone());
             let hashed = spawn_blocking(move || this.hash_view(index, &view, &stop)).await;
-            let failure = hashed.unwrap_or_else(|panic| Err(panic.into())).err();
-            let failure = failure.map(|error| format!("{error:#}"));
+            let failure = hashed.unwrap_or_else(|panic| Err(panic.into())).err().map(|error| format!("{error:#}"));
             if let Some(error) = &failure {
                 tracing::error!(target: targets::COMPARISON_HASHING, index, error, "cannot hash the tables");
             }

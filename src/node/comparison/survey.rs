@@ -137,8 +137,8 @@ impl Survey {
 impl Comparisons {
     /// Answers the question of another node.
     pub(crate) async fn answer(self: Arc<Self>, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let question = serde_json::from_slice(&body);
-        let question = question.map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
+        let question =
+            serde_json::from_slice(&body).map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
         let report = self.own_report(question).await;
         Ok(encode(&report.map_err(PeerRefusal::failed)?))
     }

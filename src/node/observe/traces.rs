@@ -131,8 +131,7 @@ impl Traces {
         let Some(endpoint) = endpoint() else {
             return Ok(None);
         };
-        let url = Url::parse(&endpoint).ok();
-        let url = url.filter(|url| ["http", "https"].contains(&url.scheme()));
+        let url = Url::parse(&endpoint).ok().filter(|url| ["http", "https"].contains(&url.scheme()));
         let url = url.with_context(|| {
             format!("`{endpoint}` is not the address of a collector, such as http://127.0.0.1:4318")
         })?;

@@ -114,8 +114,7 @@ fn message_key(known: &VerifiedMessage) -> MessageKey {
             ("view_change", message.view, Sequence(0), digest)
         }
         VerifiedMessage::NewView(message) => {
-            let proposals = message.proposals.iter();
-            let proposals = proposals.map(|one| (one.sequence, one.value.digest()));
+            let proposals = message.proposals.iter().map(|one| (one.sequence, one.value.digest()));
             let digest = scope().new_view_digest(message.view, &[], proposals);
             ("new_view", message.view, Sequence(0), digest)
         }
@@ -220,8 +219,7 @@ impl Honest {
         let normal = self.replica.is_normal();
         write!(both, "{view} {normal} {:?}", self.sent.keys()).unwrap();
         for slot in slots.values() {
-            let prepared = slot.prepared.as_ref();
-            let prepared = prepared.map(|proof| (proof.view(), proof.value().digest()));
+            let prepared = slot.prepared.as_ref().map(|proof| (proof.view(), proof.value().digest()));
             let proposal = slot.proposal.as_ref().map(|proposal| {
                 let digest = proposal.message.value.digest();
                 (digest, proposal.locked, proposal.state)

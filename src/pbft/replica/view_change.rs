@@ -64,8 +64,7 @@ impl Replica {
         let quorum = usize::from(self.committee.seats().quorum());
         let requests: Vec<_> =
             self.view_changes.values().filter(|change| change.view == view).take(quorum).cloned().collect();
-        let at_least_this_view = self.view_changes.values();
-        let at_least_this_view = at_least_this_view.filter(|change| change.view >= view).count();
+        let at_least_this_view = self.view_changes.values().filter(|change| change.view >= view).count();
         let is_primary = self.primary() == self.me;
         let until_when = self.now.plus_ms(self.timeout_ms());
         let Mode::Changing { until, has_started } = &mut self.mode else {

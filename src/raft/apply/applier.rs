@@ -89,8 +89,7 @@ impl Applier {
         };
         let position = position(last);
         let entry = machine::CommittedEntry { position, stamp_ms, payload };
-        let answer = self.machine.refusal(&self.store.tables(), &entry);
-        let answer = answer.map_err(io::Error::other)?;
+        let answer = self.machine.refusal(&self.store.tables(), &entry).map_err(io::Error::other)?;
         Ok(answer.map(|answer| Committed { position, answer }))
     }
 

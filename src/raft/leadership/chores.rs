@@ -86,9 +86,7 @@ impl LeaderChores {
         let median = self.offsets.median(other_voters(&metrics));
         let median = median.or_else(|| self.offsets.median(others(&metrics))).unwrap_or(0);
         let off = Duration::from_millis(median.unsigned_abs());
-        let refused = others(&metrics).into_iter();
-        let refused = refused.filter_map(|member| self.offsets.refused_by(member, term));
-        let refused = refused.max();
+        let refused = others(&metrics).into_iter().filter_map(|member| self.offsets.refused_by(member, term)).max();
         let was_off = refused.unwrap_or_default();
         if off.max(was_off) <= tolerance {
             return Ok(());

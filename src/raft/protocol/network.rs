@@ -371,8 +371,7 @@ pub(crate) async fn request_vote(
         last: request.last_log_id.map(Into::into),
         transfer: request.leadership_transfer_from.is_some(),
     });
-    let answer = peers.call(node_id(voter), method, body, within).await;
-    let answer = answer.map_err(|error| rpc_error(&error))?;
+    let answer = peers.call(node_id(voter), method, body, within).await.map_err(|error| rpc_error(&error))?;
     let wire::VoteAnswer::V1 { vote, granted, last } = wire::decode(&answer).map_err(|error| unreachable(&error))?;
     let (mut vote, own) = (RaftVote::from(vote), request.vote.leader_id);
     // openraft adopts a later vote. One for this node would make it a candidate without an election.

@@ -34,8 +34,7 @@ pub fn read(words: &[String], method: &str, labels: &OptionLabels) -> Result<Bal
             BallotAnswer::Ranking(ranks.collect::<Result<_, _>>()?)
         }
         BallotAnswer::Allocation(spent) => {
-            let spent = spent.iter();
-            let spent = spent.map(|(typed, credits)| Ok((id(typed)?, *credits)));
+            let spent = spent.iter().map(|(typed, credits)| Ok((id(typed)?, *credits)));
             BallotAnswer::Allocation(spent.collect::<Result<_, String>>()?)
         }
         encrypted @ BallotAnswer::Encrypted(_) => encrypted,
@@ -122,8 +121,7 @@ fn split(text: &str, at: char) -> Vec<String> {
 
 /// Parses a confidence, and rounds it to the decimals that nodes accept.
 pub fn parse_confidence(text: &str) -> Result<NumberText, String> {
-    let rounded = Ppb::rounded(text).map_err(|error| error.to_string())?;
-    let rounded = rounded.to_string().parse();
+    let rounded = Ppb::rounded(text).map_err(|error| error.to_string())?.to_string().parse();
     rounded.map_err(|_| "use a decimal like 0.9".to_owned())
 }
 

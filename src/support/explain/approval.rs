@@ -68,8 +68,7 @@ pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinitio
         }
     }
     if !approval.lapsed.is_empty() {
-        let lapsed = approval.lapsed.iter();
-        let lapsed = lapsed.map(|(id, why)| format!("{id} ({})", why.to_string().replace('_', " ")));
+        let lapsed = approval.lapsed.iter().map(|(id, why)| format!("{id} ({})", why.to_string().replace('_', " ")));
         let lapsed: Vec<_> = lapsed.collect();
         text.push_str(&format!("no longer counts: {}\n", listed(&lapsed)));
     }
@@ -137,8 +136,7 @@ fn quoted(text: &str) -> String {
     if text.is_empty() {
         return String::new();
     }
-    let lines = folded(text, 4).into_iter();
-    lines.map(|line| format!("  | {line}\n")).collect()
+    folded(text, 4).into_iter().map(|line| format!("  | {line}\n")).collect()
 }
 
 /// Formats the action that needs approval, under the first heading if it is a command.

@@ -41,8 +41,7 @@ pub fn cluster_health(status: &ClusterStatus, problems: usize) -> ClusterHealth 
 /// Like [`cluster_health`], but does not count on some members.
 pub(crate) fn health_without(status: &ClusterStatus, unreliable: &Unreliable, problems: usize) -> ClusterHealth {
     let voters = status.members.iter().filter(|member| member.votes());
-    let silent = voters.clone().filter(|member| member.is_silent());
-    let silent: Vec<&Member> = silent.collect();
+    let silent: Vec<&Member> = voters.clone().filter(|member| member.is_silent()).collect();
     let voters = voters.count();
     let answering = voters - silent.len();
     let spare = answering.checked_sub(voters / 2 + 1);

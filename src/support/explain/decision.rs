@@ -87,8 +87,7 @@ impl Explanation {
                 reason: answer.reason.clone(),
             }));
         }
-        let asked = approvers.asked.iter().map(AgentId::as_str);
-        let asked = asked.collect::<Vec<_>>().join(", ");
+        let asked = approvers.asked.iter().map(AgentId::as_str).collect::<Vec<_>>().join(", ");
         self.put("asked", format_args!("{asked}, until {}", approvers.until));
     }
 
@@ -147,8 +146,7 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
         }
         outcome => outcome_text(outcome).to_string(),
     };
-    let next = statement.next_round;
-    let next = next.map_or_else(String::new, |round| format!("; round {round} follows"));
+    let next = statement.next_round.map_or_else(String::new, |round| format!("; round {round} follows"));
     format!("{decided}{next}")
 }
 

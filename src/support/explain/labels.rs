@@ -38,10 +38,8 @@ impl OptionLabels {
         struct Labels {
             alternatives: Vec<String>,
         }
-        let labels = serde_json::from_str::<Labels>(content.get()).ok();
-        let labels = labels.map(|labels| labels.alternatives);
-        let labels = labels.filter(|labels| labels.len() == options.len());
-        let labels = labels.unwrap_or_default();
+        let labels = serde_json::from_str::<Labels>(content.get()).ok().map(|labels| labels.alternatives);
+        let labels = labels.filter(|labels| labels.len() == options.len()).unwrap_or_default();
         let folded = options.iter().zip(&labels);
         let folded: Vec<_> = folded.map(|(option, label)| [fold(option.id()), fold(label)]).collect();
         let is_misleading = |place: usize| {

@@ -346,8 +346,7 @@ pub fn runoff_order(runoff: &Runoff) -> Vec<OptionNo> {
     };
     let mut order: Vec<_> = last.continuing.iter().collect();
     order.sort_by_key(|(option, weight)| (Reverse(weight.power), **option));
-    let eliminated = runoff.rounds.iter().rev();
-    let eliminated = eliminated.filter_map(|round| round.elimination.as_ref());
+    let eliminated = runoff.rounds.iter().rev().filter_map(|round| round.elimination.as_ref());
     let order = order.into_iter().map(|(option, _)| *option);
     order.chain(eliminated.map(|elimination| elimination.option)).collect()
 }

@@ -8,8 +8,7 @@ use crate::time::{duration, local};
 
 /// Says when the report on a decision is due. Returns `None` if none is planned, or if it is no longer needed.
 pub fn report_due(proposal: &Proposal) -> Option<String> {
-    let after_s = proposal.review().after_s;
-    let after_s = after_s.filter(|_| proposal.plans_report())?;
+    let after_s = proposal.review().after_s.filter(|_| proposal.plans_report())?;
     Some(match proposal.report_due_at() {
         Some(due_at) => format!("due {}", local(due_at.timestamp())),
         None => format!("due {} after voting ends", duration(after_s)),

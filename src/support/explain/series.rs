@@ -15,8 +15,7 @@ pub fn series_text(proposal: &Proposal) -> Option<Text> {
 
 /// The first vote has no position until it opens, and older nodes send no plan.
 fn describe(position: Option<&SeriesPosition>, plan: Option<&SeriesPlan>, is_waiting: bool) -> Option<Text> {
-    let place = position.map(|position| position.place);
-    let place = place.or(plan.map(|_| 1))?;
+    let place = position.map(|position| position.place).or(plan.map(|_| 1))?;
     let times = plan.and_then(|plan| plan.times);
     let vote = match times {
         Some(times) => t!("series-vote", place, times),

@@ -35,8 +35,7 @@ pub fn split_sum<'t>(line: &'t str, named: &str) -> Option<(&'t str, TypedSum<'t
     let is_of_number = |char: char| digit(char).is_some() || SEPARATORS.contains(&char);
     let first = line.trim_end_matches(is_of_number).len();
     // The longest number wins: `Trees 1 500` costs 1500, and `Roof 2027 500` costs 500.
-    let starts = line[first..].char_indices().rev().take(NUMBER_CHARS_MAX);
-    let starts: Vec<_> = starts.map(|(at, _)| first + at).collect();
+    let starts: Vec<_> = line[first..].char_indices().rev().take(NUMBER_CHARS_MAX).map(|(at, _)| first + at).collect();
     starts.into_iter().rev().find_map(|start| {
         let amount = amount(&line[start..])?;
         let (name, before) = without_currency(&line[..start], named);

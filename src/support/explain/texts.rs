@@ -384,8 +384,7 @@ impl ResultTexts {
         if !funded.is_empty() {
             return Some(("funded", funded.join(separator(&funded))));
         }
-        let ahead = self.count.ahead().into_iter();
-        let ahead: Vec<_> = ahead.map(|place| name_at(names, place)).collect();
+        let ahead: Vec<_> = self.count.ahead().into_iter().map(|place| name_at(names, place)).collect();
         let level = if ahead.len() > 1 { ", tied" } else { "" };
         let ahead = joined(&ahead);
         let unnamed = "this version of the result names no winner";
@@ -467,8 +466,7 @@ impl OptionFigures {
         let last = self.rounds.last().into_iter();
         let continuing = last.flat_map(|last| last.continuing.clone());
         let totals = (0..).map(Number).zip(self.options.iter().copied());
-        let funded = self.funded.iter();
-        let funded = funded.map(|funded| (funded.option, funded.supporters));
+        let funded = self.funded.iter().map(|funded| (funded.option, funded.supporters));
         let all = continuing.chain(totals).chain(funded);
         all.map(|(option, weight)| (option, weight.power, weight.to_string())).collect()
     }

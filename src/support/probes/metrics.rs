@@ -23,8 +23,7 @@ pub fn single(value: u64) -> Samples {
 
 pub fn labelled<'v>(label: &str, values: impl IntoIterator<Item = (&'v str, u64)>) -> Samples {
     let sample = |(name, value): (&str, u64)| {
-        let name = name.replace('\\', r"\\").replace('"', "\\\"");
-        let name = name.replace('\n', r"\n");
+        let name = name.replace('\\', r"\\").replace('"', "\\\"").replace('\n', r"\n");
         (format!("{{{label}=\"{name}\"}}"), value)
     };
     values.into_iter().map(sample).collect()

@@ -37,8 +37,7 @@ pub(super) fn draft_pass(call: &Call) -> Option<&str> {
 
 /// Returns the caller, or `None` for a token with a role.
 pub(super) async fn caller_or_role(call: &Call) -> Result<Option<DraftCaller>, Problem> {
-    let reader = call.head.extensions.get::<PageReader>();
-    let reader = reader.filter(|_| call.head.method == Method::GET);
+    let reader = call.head.extensions.get::<PageReader>().filter(|_| call.head.method == Method::GET);
     let origin = call.head.headers.get(ORIGIN).map(AsRef::as_ref);
     let credential = match (reader, draft_pass(call)) {
         (Some(reader), _) => reader.agent.as_ref().map(DraftCredential::PageReader),

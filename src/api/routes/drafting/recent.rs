@@ -140,10 +140,8 @@ impl ObjectNotes {
                 recipients: recipients.into_iter().cloned().collect(),
             }
         };
-        let comments = self.comments.iter();
-        let comments = comments.map(|it| item(&it.id, it.at_ms, it.reply_to.as_ref(), false));
-        let suggestions = self.suggestions.iter();
-        let suggestions = suggestions.map(|it| item(&it.id, it.at_ms, None, true));
+        let comments = self.comments.iter().map(|it| item(&it.id, it.at_ms, it.reply_to.as_ref(), false));
+        let suggestions = self.suggestions.iter().map(|it| item(&it.id, it.at_ms, None, true));
         Ok(comments.chain(suggestions).collect())
     }
 }

@@ -187,8 +187,7 @@ impl SubmissionAttempt {
         };
         let statement = Jws::parse(signature, Typ::PROPOSAL, STATEMENT_BYTES_MAX);
         let statement = statement.map_err(|error| invalid(error.to_string()))?;
-        let claims = statement.claims::<ProposalClaims>();
-        let claims = claims.map_err(|error| invalid(error.to_string()))?;
+        let claims = statement.claims::<ProposalClaims>().map_err(|error| invalid(error.to_string()))?;
         if claims.sub != self.caller.actor.agent.as_str() {
             return Err(invalid("the draft's owner must sign".to_owned()));
         }

@@ -131,8 +131,7 @@ async fn read_history(client: &Client, known: &CommitteeChain) -> Result<SignedH
     let note = client.checkpoint().await?;
     let history = match SignedHistory::new(known.clone(), &note) {
         Err(CheckpointFault::Epoch(_) | CheckpointFault::Signatures(_) | CheckpointFault::Quorum { .. }) => {
-            let committees = known.branch(&read_changes(client).await?);
-            let committees = committees.map_err(CheckpointFault::Epoch);
+            let committees = known.branch(&read_changes(client).await?).map_err(CheckpointFault::Epoch);
             committees.and_then(|committees| SignedHistory::new(committees, &note))
         }
         history => history,
@@ -151,8 +150,8 @@ async fn read_changes(client: &Client) -> Result<Vec<String>, Failure> {
 /// Reads the checkpoint with the seats' timestamps. It may be a little shorter or longer than `history`.
 async fn read_age_s(client: &Client, history: &SignedHistory) -> Result<u64, Failure> {
     let (note, signed) = (client.tlog_checkpoint().await?, history.checkpoint());
-    let cosigned = verify_cosigned(history.committees().epochs(), signed.incarnation, &note);
-    let cosigned = cosigned.map_err(Failure::failed)?;
+    let cosigned =
+        verify_cosigned(history.committees().epochs(), signed.incarnation, &note).map_err(Failure::failed)?;
     let mut trees = [(signed.size, signed.root), (cosigned.size, cosigned.root)];
     trees.sort_unstable();
     let [(from, from_root), (to, to_root)] = trees;

@@ -51,11 +51,9 @@ async fn ask(client: &Client, witness: &Url, head: &Note, size: u64) -> Result<S
             let what = format_args!("{witness} does not answer: {reason}");
             Failure::say(Exit::Unreachable, what)
         };
-        let response = http.post(&url).body(question).send().await;
-        let response = response.map_err(unreachable)?;
+        let response = http.post(&url).body(question).send().await.map_err(unreachable)?;
         let status = response.status();
-        let answer = read_within(response, ANSWER_BYTES_MAX).await;
-        let answer = answer.map_err(unreachable)?.unwrap_or_default();
+        let answer = read_within(response, ANSWER_BYTES_MAX).await.map_err(unreachable)?.unwrap_or_default();
         let answer = String::from_utf8_lossy(&answer).into_owned();
         match (status, answer.trim().parse()) {
             (StatusCode::OK, _) if answer.trim().is_empty() => {

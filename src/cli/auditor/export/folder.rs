@@ -45,8 +45,7 @@ impl ExportFolder<'_> {
     pub(crate) fn lines<T: DeserializeOwned>(self, name: &str) -> Result<Vec<T>, Failure> {
         let path = self.path(name);
         let file = BufReader::new(File::open(&path).map_err(unreadable(&path))?);
-        let values = serde_json::Deserializer::from_reader(file).into_iter();
-        values.collect::<Result<_, _>>().map_err(self.invalid(name))
+        serde_json::Deserializer::from_reader(file).into_iter().collect::<Result<_, _>>().map_err(self.invalid(name))
     }
 
     /// Reads the lines of a list, without the records that the node has lost.

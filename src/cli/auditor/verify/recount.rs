@@ -53,8 +53,7 @@ pub(super) fn verify(
     }
     if !demands.bodies.is_empty() {
         let foundings = [foundings, demands.body_foundings].concat();
-        let bodies = demands.bodies.iter();
-        let bodies = bodies.map(|path| recount_body(&mut printed, path, &foundings));
+        let bodies = demands.bodies.iter().map(|path| recount_body(&mut printed, path, &foundings));
         let bodies: Vec<_> = bodies.collect::<Result<_, _>>()?;
         files.check(&mut printed, |checks| check_bodies(checks, &proven, &bodies))?;
     }
@@ -108,8 +107,7 @@ fn recount(
 /// cluster.
 fn recount_body(printed: &mut PrintedChecks<'_>, path: &Path, foundings: &[PathBuf]) -> Result<ProvenBundle, Failure> {
     let files = VerifiedFiles { verified: path, genesis: None };
-    let signed = foundings.iter().map(|file| trusted::read_founding(file));
-    let signed: Vec<_> = signed.collect::<Result<_, _>>()?;
+    let signed: Vec<_> = foundings.iter().map(|file| trusted::read_founding(file)).collect::<Result<_, _>>()?;
     printed.within = Some(path.display().to_string());
     let proven = recount_with(printed, files, Pin::None, |genesis| {
         let own = signed.iter().flat_map(|file| Founding::read(genesis, &file.statements));

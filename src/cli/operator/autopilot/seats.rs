@@ -70,8 +70,7 @@ async fn spare_keys(
         return Ok(Vec::new());
     };
     let history = KeyHistory::ask(client).await?;
-    let answering = status.members.iter().filter(|member| !member.is_silent());
-    let mut answering: Vec<_> = answering.collect();
+    let mut answering: Vec<_> = status.members.iter().filter(|member| !member.is_silent()).collect();
     answering.sort_by_key(|member| !member.votes());
     let spare = answering.into_iter().filter_map(|member| {
         let key = register.nodes.get(&member.id.0)?.seat_key?;

@@ -231,8 +231,7 @@ async fn draft(client: &Client, genesis: &Genesis, seats: Vec<(String, Jwk)>) ->
 /// Reads the statement that another administrator has signed.
 fn claims_of(path: &Path, file: &FoundingFile) -> Result<FoundingClaims, Failure> {
     let what = || format!("{} contains no valid statement of an administrator", path.display());
-    let first = file.statements.first();
-    let first = first.ok_or_else(|| Failure::say(Exit::Negative, what()))?;
+    let first = file.statements.first().ok_or_else(|| Failure::say(Exit::Negative, what()))?;
     let statement = Jws::parse(first, Typ::FOUNDING, STATEMENT_BYTES_MAX);
     let claims = statement.and_then(|statement| statement.claims());
     claims.map_err(|error| Failure::new(Exit::Negative, anyhow::Error::new(error).context(what())))

@@ -35,13 +35,11 @@ pub(super) async fn run(context: &mut Context<'_>, client: &Client, roots: &Trus
                 );
                 return Err(Failure::say(Exit::Negative, what).advise("ask another node with --endpoint"));
             }
-            let seats = known.seats.iter();
-            let seats = seats.map(|seat| (seat.name.to_string(), seat.public_key));
+            let seats = known.seats.iter().map(|seat| (seat.name.to_string(), seat.public_key));
             (epochs.cluster(), seats.collect())
         }
         None => {
-            let seats = committee.members.iter();
-            let seats = seats.map(|seat| (seat.name.to_string(), seat.public_key));
+            let seats = committee.members.iter().map(|seat| (seat.name.to_string(), seat.public_key));
             (status.cluster_id, seats.collect())
         }
     };

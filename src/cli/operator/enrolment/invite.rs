@@ -56,8 +56,7 @@ pub(crate) struct InviteArgs {
 
 impl InviteArgs {
     pub(super) async fn run(&self, context: &mut Context<'_>) -> Result<(), Failure> {
-        let list = self.file.as_deref().map(|file| self.list.read(file));
-        let list = list.transpose()?;
+        let list = self.file.as_deref().map(|file| self.list.read(file)).transpose()?;
         let client = context.client()?;
         let url = match &self.public_url {
             Some(url) => base_url(url),
@@ -89,8 +88,7 @@ impl InviteArgs {
         }
         let name = self.name.clone().unwrap_or_default();
         let id = id_of(&client, self.id.as_ref()).await?;
-        let invitation = Invitation::new(cluster_id, id.clone(), name, kind, lasting);
-        let invitation = invitation.for_present_keys(&client).await?;
+        let invitation = Invitation::new(cluster_id, id.clone(), name, kind, lasting).for_present_keys(&client).await?;
         let link = inviter.invite(invitation, self.role).await?;
         context.console.deliver(&json!({"agent_id": id, "link": link}), format!("{link}\n"))
     }
@@ -98,8 +96,7 @@ impl InviteArgs {
 
 /// Lists everybody who was invited, and whether they have joined.
 pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
-    let invitees = JoinQueue::open(dir)?.invitees().all();
-    let invitees = invitees.map_err(Failure::failed)?;
+    let invitees = JoinQueue::open(dir)?.invitees().all().map_err(Failure::failed)?;
     let client = context.client()?;
     let (agents, recorded) = (client.agents().await?, client.invitations().await?);
     let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);

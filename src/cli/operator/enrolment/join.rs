@@ -63,8 +63,7 @@ impl JoinedFiles {
 
     /// Fails if one of these files exists and may belong to another key, because `write` would overwrite it.
     fn check(&self, is_key_new: bool, is_token_named: bool) -> Result<(), Failure> {
-        let others = [&self.authority, &self.genesis, &self.settings];
-        let others = others.into_iter().filter(|_| is_key_new);
+        let others = [&self.authority, &self.genesis, &self.settings].into_iter().filter(|_| is_key_new);
         let token = Some(&self.token).filter(|_| is_key_new || is_token_named);
         match token.into_iter().chain(others).find(|path| path.exists()) {
             Some(path) => Err(Failure::failed(SecretError::Exists { path: path.clone() })),
@@ -100,8 +99,7 @@ impl JoinedFiles {
             Some(Setting { variable, flag, value })
         });
         let settings: Vec<_> = settings.collect();
-        let exports = settings.iter();
-        let exports = exports.map(|Setting { variable, value, .. }| format!("export {variable}={value}\n"));
+        let exports = settings.iter().map(|Setting { variable, value, .. }| format!("export {variable}={value}\n"));
         secret::replace_public(&self.settings, exports.collect::<String>()).map_err(Failure::failed)?;
         Ok(settings)
     }
@@ -178,8 +176,7 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
     if invitation.r#type != AgentType::Llm {
         return Ok(());
     }
-    let flags = flags.iter().map(|Setting { flag, value, .. }| format!(" {flag} {value}"));
-    let flags: String = flags.collect();
+    let flags: String = flags.iter().map(|Setting { flag, value, .. }| format!(" {flag} {value}")).collect();
     context
         .console
         .line(format_args!("to let a language model take part, give it this MCP server:\n  aegis mcp{flags}"));

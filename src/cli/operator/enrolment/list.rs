@@ -134,8 +134,7 @@ fn summary(plan: &ListPlan) -> String {
     let refused = plan.refused.iter().take(SHOWN_REFUSED);
     lines.extend(refused.map(|row| format!("Refused line {}: {}.", row.line, row.reason)));
     let counts = STEPS.map(|(step, words)| (plan.count(step), words));
-    let counts = counts.into_iter().chain([(plan.refused.len(), "refused")]);
-    let counts = counts.filter(|(count, _)| *count > 0);
+    let counts = counts.into_iter().chain([(plan.refused.len(), "refused")]).filter(|(count, _)| *count > 0);
     let counts: Vec<_> = counts.map(|(count, words)| format!("{count} {words}")).collect();
     lines.push(format!("In all: {}.", counts.join(", ")));
     parts.push(lines.join("\n"));
@@ -147,8 +146,7 @@ fn first_people(plan: &ListPlan) -> String {
     for row in plan.rows.iter().take(SHOWN_PEOPLE) {
         let person = &row.person;
         let mail = person.mail.as_deref().unwrap_or_default();
-        let step = STEPS.iter().find(|(step, _)| *step == row.step);
-        let step = step.map_or("", |(_, words)| words);
+        let step = STEPS.iter().find(|(step, _)| *step == row.step).map_or("", |(_, words)| words);
         let weight = person.weight.unwrap_or(1);
         table.row(&[&person.line, &person.name, &mail, &weight, &step]);
     }

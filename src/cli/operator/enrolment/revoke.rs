@@ -39,8 +39,7 @@ impl RevokeArgs {
             Some(InvitationState::Revoked | InvitationState::Refused) => {}
             _ => {
                 let (key, agent) = (self.key.read()?, id.clone());
-                let signer = client.signing_rules().await?;
-                let signer = signer.signer(Principal::Registrar, &key);
+                let signer = client.signing_rules().await?.signer(Principal::Registrar, &key);
                 client.act(RevokeInvitation { agent }.into(), Some(&signer)).await?;
             }
         }

@@ -140,8 +140,7 @@ impl EnrolmentServeArgs {
             genesis: text(Some(genesis.into()), "the genesis document")?,
         };
         let (key, url) = (self.key.read()?, public_url.clone());
-        let registrar = RegistrarServer::new(&client, key, queue, url, cluster_id, cluster);
-        let registrar = registrar.with_logins(logins, space);
+        let registrar = RegistrarServer::new(&client, key, queue, url, cluster_id, cluster).with_logins(logins, space);
         context.console.show(&json!({"url": public_url}), format_args!("the registrar listens at {public_url}"))?;
         let mut stop = StopSignals::new()?;
         let stop = async move { stop.asked().await };
@@ -166,8 +165,7 @@ impl EnrolmentServeArgs {
                 "say who may join with --allow-domain example.org, --allow-email, --allow-group or --allow-tenant",
             ));
         }
-        let secret = self.client_secret.as_deref().map(secret::read);
-        let secret = secret.transpose().map_err(Failure::failed)?;
+        let secret = self.client_secret.as_deref().map(secret::read).transpose().map_err(Failure::failed)?;
         let secret = secret.as_deref().map(String::as_str);
         let provider = Provider::new(issuer, client_id, secret, public_url).map_err(Failure::failed)?;
         match provider.check().await {

@@ -168,8 +168,7 @@ impl Successors {
     }
 
     pub(super) fn predecessors(&self) -> BTreeMap<u64, u64> {
-        let places = self.places.iter();
-        places.filter_map(|it| Some((it.id, it.predecessor.as_ref()?.id))).collect()
+        self.places.iter().filter_map(|it| Some((it.id, it.predecessor.as_ref()?.id))).collect()
     }
 
     pub(super) fn text(&self) -> String {

@@ -70,8 +70,7 @@ impl Filter {
     /// Waits until the program has written everything.
     async fn finish(mut self) -> Result<(), Failure> {
         drop(self.input);
-        let ended = timeout(self.patience, self.child.wait()).await;
-        let ended = ended.map_err(|_| stalled(&self.name, self.patience))?;
+        let ended = timeout(self.patience, self.child.wait()).await.map_err(|_| stalled(&self.name, self.patience))?;
         let status = ended.map_err(Failure::context(format!("cannot wait for {}", self.name)))?;
         match status.success() {
             true => Ok(()),

@@ -46,8 +46,7 @@ impl UploadCommand {
         let unreadable = || Failure::context(format!("cannot read {}", path.display()));
         let mut file = File::open(path).map_err(unreadable())?;
         let bytes = file.metadata().map_err(unreadable())?.len();
-        let line = self.0.replace(NAME, name);
-        let line = line.replace(BYTES, &bytes.to_string());
+        let line = self.0.replace(NAME, name).replace(BYTES, &bytes.to_string());
         let started = RunningUpload::start(&line, &file);
         let mut running = started.map_err(Failure::context("cannot run sh"))?;
         // The messages do not repeat the command, since it may contain a password.

@@ -121,8 +121,7 @@ async fn in_new_cluster<T>(
     let (folder, _) = ClusterFolder::create(&dir, "bench", 1, &plan)?;
     let ids: Vec<u64> = plan.iter().map(|node| node.id).collect();
     let mut nodes = DemoNodes::start(&folder, &ids)?;
-    let pids = ids.iter().filter_map(|id| nodes.pid(*id));
-    let pids = pids.map(|pid| pid.to_string()).collect::<Vec<_>>().join(",");
+    let pids = ids.iter().filter_map(|id| nodes.pid(*id)).map(|pid| pid.to_string()).collect::<Vec<_>>().join(",");
     let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
     let measuring = async {
         for endpoint in &endpoints {

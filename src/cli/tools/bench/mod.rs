@@ -265,8 +265,7 @@ async fn measure(
 }
 
 async fn decisions(context: &mut Context<'_>, of: Measurement<'_>, args: &DecisionsArgs) -> Result<(), Failure> {
-    let settled = context.global.endpoint.iter().filter(|_| args.settled);
-    let settled = settled.map(|endpoint| context.client_of(endpoint));
+    let settled = context.global.endpoint.iter().filter(|_| args.settled).map(|endpoint| context.client_of(endpoint));
     let plan = DecisionPlan {
         agents: &args.agents,
         decisions: args.decisions,

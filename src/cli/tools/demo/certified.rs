@@ -81,8 +81,7 @@ pub(crate) fn verify(genesis: &Genesis, certified: &[CertifiedBill], calls: &Rol
             let what = format!("the certificate of {id}");
             Failure::new(Exit::Negative, reason.context(what))
         };
-        let decision = epochs.verify(&found.envelope);
-        let decision = decision.map_err(|error| negative(error.into()))?;
+        let decision = epochs.verify(&found.envelope).map_err(|error| negative(error.into()))?;
         check(&decision, &found.bill, calls).map_err(|why| negative(anyhow::Error::msg(why)))?;
         newest = newest.max(decision.statement.ordinal);
     }

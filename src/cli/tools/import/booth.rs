@@ -85,8 +85,7 @@ impl<'b> Booth<'b> {
         let called: Vec<String> = called.collect();
         let voters = self.voters.all().len();
         // Abstentions come last, and some policies do not count them towards the quorum.
-        let ranked = answers.iter().filter(|said| matches!(said, BallotAnswer::Ranking(_)));
-        let ranked = ranked.count();
+        let ranked = answers.iter().filter(|said| matches!(said, BallotAnswer::Ranking(_))).count();
         let title = self.election.title.clone();
         let title = title.unwrap_or_else(|| {
             let name = args.file.file_stem().map(|name| plain(&name.to_string_lossy()));

@@ -149,8 +149,7 @@ fn command(verb: &'static str, act: &'static OperationSpec) -> Command {
 fn lines(about: &[&str]) -> String {
     let lines: Vec<_> = about.iter().map(|line| line.trim()).collect();
     // An empty line begins a new paragraph. Other line breaks have no meaning.
-    let paragraphs = lines.split(|line| line.is_empty());
-    let paragraphs: Vec<_> = paragraphs.map(|lines| lines.join(" ")).collect();
+    let paragraphs: Vec<_> = lines.split(|line| line.is_empty()).map(|lines| lines.join(" ")).collect();
     paragraphs.join("\n\n")
 }
 

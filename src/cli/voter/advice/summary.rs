@@ -106,8 +106,7 @@ impl SideSummary {
         side: Choice,
         votes: &[VoteEntry],
     ) -> Result<Self, ModelError> {
-        let of_side = votes.iter();
-        let of_side = of_side.filter(|vote| vote.vote.as_deref() == Some(side.as_str()));
+        let of_side = votes.iter().filter(|vote| vote.vote.as_deref() == Some(side.as_str()));
         let given = of_side.filter_map(|vote| {
             let text = vote.justification.clone();
             Some(GivenReason {
@@ -151,8 +150,7 @@ impl SideSummary {
         if sampled < reasons {
             texts.push(format!("The model read a sample: {sampled} of {reasons} reasons."));
         }
-        let lines = texts.into_iter();
-        lines.map(|text| AdviceLine::new(topic, text)).collect()
+        texts.into_iter().map(|text| AdviceLine::new(topic, text)).collect()
     }
 }
 
@@ -174,8 +172,7 @@ async fn ask<T>(
                 if retries < RETRIES && !away.needs_a_person() =>
             {
                 retries += 1;
-                let pause = away.retry_after();
-                let pause = pause.unwrap_or(Duration::from_secs(retries.into()));
+                let pause = away.retry_after().unwrap_or(Duration::from_secs(retries.into()));
                 tokio::time::sleep(pause.min(PAUSE_MAX)).await;
             }
             answer => return answer,

@@ -187,8 +187,7 @@ async fn on_node(
     voter: &AgentId,
 ) -> Result<Finding, ClientError> {
     let node = client.reported(endpoint, TIMEOUT)?.reading_stale();
-    let last = node.votes_of(voter, Some(proposal)).await?.pop();
-    let last = last.and_then(|vote| Some((vote.round, vote.encrypted?)));
+    let last = node.votes_of(voter, Some(proposal)).await?.pop().and_then(|vote| Some((vote.round, vote.encrypted?)));
     Ok(finding(last, &node.proposal(proposal).await?.value))
 }
 

@@ -93,8 +93,7 @@ fn beta_binomial_tail(draws: u64, alpha: f64, beta: f64, needed: u64) -> f64 {
         Some((k, *term))
     });
     let matters = |(_, term): &(u64, f64)| *term > 1e-12;
-    let terms = upwards.take_while(matters);
-    let terms = terms.chain(downwards.take_while(matters));
+    let terms = upwards.take_while(matters).chain(downwards.take_while(matters));
     let (mut tail, mut all) = (0.0, 0.0);
     for (k, term) in terms.chain([(mean, 1.0)]) {
         all += term;

@@ -80,8 +80,7 @@ fn mix(share: f64, one: f64, other: f64) -> f64 {
 /// Returns the likelihood of a cohort with this share of copies, and the likeliest share of independent voters.
 fn likelihood(voters: &[Explained], copies: f64) -> (f64, f64) {
     let each = INDEPENDENTS.map(|(independents, prior)| {
-        let voters = voters.iter();
-        let voters = voters.map(|it| mix(copies, it.as_copy, it.as_honest(independents)));
+        let voters = voters.iter().map(|it| mix(copies, it.as_copy, it.as_honest(independents)));
         (prior.ln() + voters.sum::<f64>(), independents)
     });
     let best = each.into_iter().max_by(|a, b| a.0.total_cmp(&b.0));

@@ -42,8 +42,7 @@ fn check_request(subject: &ComparedProposal, history: &SpaceHistory, found: &mut
         warn(WarningKind::NewProgram, text);
     }
     let requester = &subject.record.author;
-    let own = history.accepted();
-    let mut own = own.filter(|it| it.record.author == *requester).peekable();
+    let mut own = history.accepted().filter(|it| it.record.author == *requester).peekable();
     if own.peek().is_none() {
         let text = format!("No approved request came from {requester}.");
         warn(WarningKind::NewRequester, text);

@@ -59,14 +59,12 @@ pub(super) fn check_choices(subject: &ComparedProposal, history: &SpaceHistory, 
 
 /// Returns the length of the first round.
 fn period_s(proposal: &ComparedProposal) -> Option<u64> {
-    let frozen = proposal.record.frozen.as_ref();
-    let frozen = frozen.filter(|_| proposal.record.round == 1)?;
+    let frozen = proposal.record.frozen.as_ref().filter(|_| proposal.record.round == 1)?;
     Some(frozen.deadline.since_ms(frozen.opened_at) / 1_000)
 }
 
 fn usual_period_s(history: &SpaceHistory) -> Option<u64> {
-    let periods = history.accepted().filter_map(period_s);
-    let mut periods: Vec<_> = periods.take(PERIODS_MAX).collect();
+    let mut periods: Vec<_> = history.accepted().filter_map(period_s).take(PERIODS_MAX).collect();
     periods.sort_unstable();
     (periods.len() >= PERIODS_MIN).then(|| periods[periods.len() / 2])
 }

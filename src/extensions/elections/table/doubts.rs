@@ -68,8 +68,7 @@ fn crosses(table: &ElectionTable<'_>, reading: &ChosenReading, columns: &[&Colum
     let is_cross = |cell: &&str| cell.eq_ignore_ascii_case("x");
     let crosses = table.sample.iter().filter_map(|row| {
         let cells = columns.iter().map(|it| (it, row.cell(it.at)));
-        let ticks = cells.filter(|(it, cell)| tick(it, cell) == Some(true));
-        let mut ticks = ticks.map(|(_, cell)| cell);
+        let mut ticks = cells.filter(|(it, cell)| tick(it, cell) == Some(true)).map(|(_, cell)| cell);
         let cross = ticks.clone().find(is_cross)?;
         ticks.any(|cell| !is_cross(&cell)).then_some(cross)
     });

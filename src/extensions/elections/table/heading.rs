@@ -132,8 +132,7 @@ fn numbers(words: &[HeadingWord]) -> impl Iterator<Item = (usize, u64)> {
 
 fn wording(words: &[HeadingWord], at: usize) -> ChoiceWording {
     let is_place = |word: &HeadingWord| PLACE_WORDS.contains(&word.text.as_str());
-    let mut before = words[..at].iter().rev();
-    let before = before.find(|word| !["no", "nr", "number"].contains(&word.text.as_str()));
+    let before = words[..at].iter().rev().find(|word| !["no", "nr", "number"].contains(&word.text.as_str()));
     let is_ordinal = words[at].text.ends_with(char::is_alphabetic);
     let is_next = words.get(at + 1).is_some_and(is_place);
     if before.is_some_and(is_place) || (is_ordinal && is_next) {

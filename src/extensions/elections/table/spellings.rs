@@ -51,8 +51,7 @@ impl NamedCandidates {
         let mut alone = Vec::new();
         for (key, cells) in &spellings {
             if !cells.iter().any(|cell| several(cell, |part| spellings.contains_key(part)).is_some()) {
-                let names = cells.iter().map(|cell| name(cell));
-                let mut names = names.collect::<Result<Vec<_>, _>>()?;
+                let mut names = cells.iter().map(|cell| name(cell)).collect::<Result<Vec<_>, _>>()?;
                 names.sort_by_key(|name| name.to_lowercase() != *key);
                 alone.push((names, *key));
             }

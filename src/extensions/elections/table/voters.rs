@@ -87,8 +87,7 @@ impl VoterColumns {
             weights.extend(others.clone().filter(|column| looks_like_weights(column)));
         }
         if let Some(column) = others.next().filter(|_| weights.is_empty()) {
-            let flags = [ReadFlag::Weights, ReadFlag::Ignore, ReadFlag::Candidate];
-            let flags = flags.map(|flag| flag(column.reference()));
+            let flags = [ReadFlag::Weights, ReadFlag::Ignore, ReadFlag::Candidate].map(|flag| flag(column.reference()));
             let column = quoted(&column.label());
             return Err(FileFault::UnclearWeights { column }.or_any(flags).at(table.head));
         }

@@ -174,8 +174,7 @@ impl<'d> Types<'d> {
     fn add(&mut self, operation: &DocumentedOperation<'d>) {
         let below = operation.path.split_once("/{id}/").and_then(|(collection, _)| {
             let path = format!("{collection}/{{id}}");
-            let read_operations = self.document.operations();
-            let mut read_operations = read_operations.filter(|operation| operation.method == "get");
+            let mut read_operations = self.document.operations().filter(|operation| operation.method == "get");
             let parent_operation = read_operations.find(|operation| operation.path == path)?;
             let (owner, schema) = self.document.resolve(parent_operation.answer)?;
             let id = format!("{}_id", parent_operation.name.strip_prefix("read_")?);
@@ -268,8 +267,7 @@ impl<'d> Types<'d> {
 
 /// Returns true if values of this schema can be null.
 fn may_be_null(schema: &Value) -> bool {
-    let options = ["type", "oneOf", "anyOf"].map(|name| schema[name].as_array());
-    let mut options = options.into_iter().flatten().flatten();
+    let mut options = ["type", "oneOf", "anyOf"].map(|name| schema[name].as_array()).into_iter().flatten().flatten();
     options.any(|option| option == "null" || option["type"] == "null")
 }
 

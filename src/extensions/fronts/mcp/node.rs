@@ -46,8 +46,7 @@ impl Tools for NodeRoutes {
     }
 
     fn tools(&self) -> Vec<Tool> {
-        let tools = OperationTool::reading().iter();
-        tools.map(|tool| tool.tool.clone()).collect()
+        OperationTool::reading().iter().map(|tool| tool.tool.clone()).collect()
     }
 
     fn call<'t>(
@@ -62,8 +61,7 @@ impl Tools for NodeRoutes {
             };
             match tool.request(&arguments) {
                 Ok(path) => {
-                    let answer = self.routes.get(head, &path).await;
-                    let answer = answer.and_then(|answer| parse(&answer));
+                    let answer = self.routes.get(head, &path).await.and_then(|answer| parse(&answer));
                     answer.map_or_else(|error| failed(error.detail), answered)
                 }
                 Err(reason) => failed(reason),

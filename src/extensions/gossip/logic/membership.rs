@@ -27,8 +27,7 @@ pub(super) struct Ban<A> {
 impl<A: Clone + Eq> Gossip<A> {
     /// The neighbours that are not banned.
     pub fn neighbours(&self, now: Duration) -> impl Iterator<Item = &Neighbour<A>> {
-        let neighbours = self.neighbours.iter();
-        neighbours.filter(move |neighbour| !self.is_banned(now, &neighbour.address, None))
+        self.neighbours.iter().filter(move |neighbour| !self.is_banned(now, &neighbour.address, None))
     }
 
     /// The number of known addresses.
@@ -65,8 +64,7 @@ impl<A: Clone + Eq> Gossip<A> {
     /// Bans a mirror that has sent something invalid. A permanent neighbour is still called, since it may be the only
     /// honest source of fork proofs.
     pub fn ban(&mut self, now: Duration, address: &A) {
-        let mut known = self.book.addresses().iter();
-        let known = known.find(|known| known.address == *address && known.has_answered);
+        let known = self.book.addresses().iter().find(|known| known.address == *address && known.has_answered);
         let network = known.map(|known| known.network);
         self.bans.retain(|ban| ban.until > now && ban.address != *address);
         if self.bans.len() >= ADDRESSES_MAX {

@@ -124,8 +124,7 @@ impl MirrorWorld {
 
     fn start(&mut self, number: MirrorNo, conduct: Conduct, peer: Option<MirrorNo>) {
         let at = START_TIME * number / self.scenario.mirrors;
-        let seed = Hasher::tagged("mirror").u64(self.scenario.seed);
-        let seed = seed.u64(number.into()).finish();
+        let seed = Hasher::tagged("mirror").u64(self.scenario.seed).u64(number.into()).finish();
         let mut gossip = Gossip::new(at, seed, self.scenario.mode, Some(number), peer.as_slice());
         gossip.on_checkpoint(at, OLD);
         let longitude = self.below(DEGREES);
@@ -167,8 +166,7 @@ impl MirrorWorld {
 
     /// Tells the news to a random honest mirror.
     pub(super) fn publish(&mut self, news: News) {
-        let honest = (0..).zip(&self.mirrors);
-        let honest = honest.filter(|(_, mirror)| mirror.conduct == Conduct::Honest);
+        let honest = (0..).zip(&self.mirrors).filter(|(_, mirror)| mirror.conduct == Conduct::Honest);
         if let Some((number, _)) = self.dice.pick(honest) {
             self.inform(number, news, 0);
             self.poll(number);
@@ -291,8 +289,7 @@ impl MirrorWorld {
 
     /// Lets a request or an answer arrive, or the call time out.
     fn send(&mut self, call: OpenCall, event: WorldEvent) {
-        let ends = [call.caller, call.callee];
-        let ends = ends.map(|number| self.mirror(number).map(|mirror| mirror.longitude));
+        let ends = [call.caller, call.callee].map(|number| self.mirror(number).map(|mirror| mirror.longitude));
         // The servers behind false addresses are near everybody, to be chosen for their speed.
         let (degrees, is_cut) = match ends {
             [Some(one), Some(other)] => {

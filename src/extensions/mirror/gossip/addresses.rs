@@ -124,8 +124,7 @@ fn client(restrict: impl Fn(ClientBuilder) -> ClientBuilder) -> Result<Client, G
         restrict(http.connect_timeout(CALL_TIMEOUT_MAX))
     };
     // On a system without root certificates, plain HTTP still works, and each HTTPS call reports an unknown issuer.
-    let built = builder().build();
-    let built = built.or_else(|_| builder().tls_certs_only([]).build());
+    let built = builder().build().or_else(|_| builder().tls_certs_only([]).build());
     built.map_err(GossipError::Setup)
 }
 

@@ -42,13 +42,11 @@ impl PreparedCall {
 
     async fn post(&self, body: &Bytes) -> Result<CallAnswer, String> {
         let began = Instant::now();
-        let request = self.http.post(format!("{}{PATH}", self.to));
-        let request = request.header(header::CONTENT_TYPE, "application/json");
+        let request = self.http.post(format!("{}{PATH}", self.to)).header(header::CONTENT_TYPE, "application/json");
         let response = request.timeout(self.timeout).body(body.clone()).send();
         let response = response.await.map_err(|error| reason_of(&error))?;
         let (status, server) = (response.status(), response.remote_addr());
-        let body = read_within(response, MESSAGE_BYTES_MAX).await;
-        let body = body.map_err(|error| reason_of(&error))?;
+        let body = read_within(response, MESSAGE_BYTES_MAX).await.map_err(|error| reason_of(&error))?;
         let body = body.ok_or_else(|| MessageFault::TooLong.in_words())?;
         if status != StatusCode::OK {
             return Err(refusal(status, &body));

@@ -54,8 +54,7 @@ impl GossipTask {
         }
         let trusted = CommitteeChain::new(first);
         let (files, forks) = GossipFiles::open(dir, &trusted)?;
-        let saved = files.addresses().iter();
-        let saved: Vec<_> = saved.filter(|it| settings.allows(&it.address)).collect();
+        let saved: Vec<_> = files.addresses().iter().filter(|it| settings.allows(&it.address)).collect();
         let clients = MirrorClients::new(&settings)?;
         let mut seed = [0; 32];
         getrandom::fill(&mut seed).map_err(GossipError::Random)?;

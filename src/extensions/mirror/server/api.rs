@@ -174,8 +174,7 @@ impl CopyReader {
         match closing.content {
             ClosingContent::Recounted(_) => {
                 let path = self.state.current.closings.bundle_path(closing.listed.ordinal);
-                let file = disk::open_if_there(&path)?;
-                let file = file.ok_or_else(|| not_yet("the bundle is being removed"))?;
+                let file = disk::open_if_there(&path)?.ok_or_else(|| not_yet("the bundle is being removed"))?;
                 MirrorReply::bundle(file).map_err(|error| internal(&error))
             }
             ClosingContent::Waiting => Err(not_yet(why)),

@@ -43,8 +43,7 @@ impl CopyReader {
     pub(super) fn closings_of(&self, no: ProposalNo) -> FileResult<Vec<StoredClosing>> {
         let (records, mut closings) = (&self.state.current.closings, Vec::new());
         for ordinal in records.proposal(no)?.closings {
-            let closing = records.get(ordinal)?;
-            let closing = closing.filter(|it| it.certificate.is_some() && *it.listed.proposal_id == no);
+            let closing = records.get(ordinal)?.filter(|it| it.certificate.is_some() && *it.listed.proposal_id == no);
             closings.extend(closing.map(|it| self.as_shown(it)).transpose()?);
         }
         Ok(closings)

@@ -114,7 +114,6 @@ pub(crate) fn remove(path: &Path) -> FileResult<()> {
 /// The names in a folder. A folder that does not exist has none.
 pub(crate) fn names_in(folder: &Path) -> FileResult<Vec<String>> {
     let entries = if_there(folder, fs::read_dir(folder))?.into_iter().flatten();
-    let names = entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()));
-    let names: io::Result<_> = names.collect();
+    let names: io::Result<_> = entries.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect();
     names.map_err(MirrorFileError::at(folder))
 }

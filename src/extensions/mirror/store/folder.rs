@@ -102,8 +102,7 @@ impl MirrorFolder {
     pub(crate) fn key(&self) -> Result<SecretKey, MirrorFolderError> {
         let path = self.root.join(KEY);
         if !path.exists() {
-            let key = SecretKey::generate();
-            let key = key.map_err(|error| MirrorFolderError::NoRandomness(error.into()))?;
+            let key = SecretKey::generate().map_err(|error| MirrorFolderError::NoRandomness(error.into()))?;
             secret::replace(&path, &key.to_pem())?;
         }
         Ok(secret::read_key(&path)?)

@@ -220,8 +220,7 @@ impl ClosingCounts {
     }
 
     pub fn total(&self) -> u64 {
-        let counts = self.named().into_iter();
-        counts.fold(0, |sum, (_, count)| sum.saturating_add(count))
+        self.named().into_iter().fold(0, |sum, (_, count)| sum.saturating_add(count))
     }
 }
 

@@ -106,9 +106,7 @@ impl Iterator for ShelfNumbers {
 /// The numbers that are the names in a folder, sorted for `pop`.
 fn numbers_in(folder: &Path, extension: &str, down_from: Option<u64>) -> FileResult<Vec<u64>> {
     let names = disk::names_in(folder)?;
-    let numbers = names.iter();
-    let numbers = numbers.filter_map(|name| name.strip_suffix(extension)?.parse().ok());
-    let mut numbers: Vec<u64> = numbers.collect();
+    let mut numbers: Vec<u64> = names.iter().filter_map(|name| name.strip_suffix(extension)?.parse().ok()).collect();
     numbers.sort_unstable();
     match down_from {
         Some(highest) => numbers.retain(|number| *number <= highest),

@@ -35,8 +35,7 @@ impl LogTree {
         disk::create_folder(folder)?;
         let mut options = File::options();
         options.read(true).write(true).create(true);
-        let files = FILES.iter().map(|name| options.open(folder.join(name)));
-        let files: io::Result<_> = files.collect();
+        let files: io::Result<_> = FILES.iter().map(|name| options.open(folder.join(name))).collect();
         let synced = File::open(folder).and_then(|folder| folder.sync_all());
         let tree = Self { files: synced.and(files).map_err(MirrorFileError::at(folder))?, folder: folder.into(), size };
         tree.remove_unverified()?;
@@ -83,8 +82,7 @@ impl LogTree {
 
     fn read(&self, tile_level: u8, first: u64, count: u16) -> io::Result<Vec<Digest>> {
         let is_inside = first.saturating_add(count.into()) <= self.hashes_at(tile_level);
-        let file = self.files.get(usize::from(tile_level));
-        let file = file.filter(|_| is_inside);
+        let file = self.files.get(usize::from(tile_level)).filter(|_| is_inside);
         let file = file.ok_or_else(|| io::Error::other("the tree has no such node"))?;
         let mut hashes = vec![[0; HASH_BYTES]; count.into()];
         file.read_exact_at(hashes.as_flattened_mut(), offset(first))?;
@@ -106,10 +104,8 @@ impl LogTree {
 
     /// Begins to append entries. Only one [`TreeGrowth`] may be in use at a time.
     pub(crate) fn grow(&self) -> FileResult<TreeGrowth> {
-        let levels = (0..64_u8).rev();
-        let levels = levels.filter(|level| self.size >> level & 1 == 1);
-        let peaks = levels.map(|level| self.node(level, (self.size >> level) - 1));
-        let peaks: io::Result<_> = peaks.collect();
+        let levels = (0..64_u8).rev().filter(|level| self.size >> level & 1 == 1);
+        let peaks: io::Result<_> = levels.map(|level| self.node(level, (self.size >> level) - 1)).collect();
         let frontier = Frontier::from_peaks(self.size, peaks.map_err(|error| self.error(error))?);
         Ok(TreeGrowth { tree: self.clone(), frontier: frontier.expect("there is a peak for each bit of the size") })
     }

@@ -378,8 +378,7 @@ fn describe(proven: &ProvenBundle) -> Result<(String, ProvenResult), IntakeError
     let malformed = |error: &dyn std::error::Error| IntakeError::Malformed(with_causes(error));
     let document = Document::parse(proven.document()).map_err(|error| malformed(&error))?;
     let view = proven.view(&document);
-    let full = RawValue::from_string(proven.result().as_canonical().to_owned());
-    let full = full.map_err(|error| malformed(&error))?;
+    let full = RawValue::from_string(proven.result().as_canonical().to_owned()).map_err(|error| malformed(&error))?;
     let results = view.record.frozen.as_ref().map(|frozen| {
         let full = (!frozen.options.is_empty()).then_some(full);
         ProposalResults::new(&view, frozen, &document, full)

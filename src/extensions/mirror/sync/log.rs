@@ -110,8 +110,7 @@ impl Follower {
     /// Fetches the hashes of some entries from `first` on, and below `size`.
     fn fetch_entries(&self, server: &SourceServer, first: u64, size: u64) -> SyncResult<Vec<Digest>> {
         let entries = if server.is_mirror() {
-            let tile = LogTile::with_entries(first, size).next();
-            let tile = tile.expect("the first entry is below the size");
+            let tile = LogTile::with_entries(first, size).next().expect("the first entry is below the size");
             let origin = origin_hash(&self.first.cluster(), server.incarnation);
             let target = Target::raw(format!("/tlog/{origin}/{tile}"));
             let bytes = self.network.wait(server.client.fetch(&target))??.body;

@@ -174,8 +174,7 @@ impl Follower {
 /// incarnations only if most of the named servers show it.
 fn choose_incarnation(shown: &[(u64, u64)], named: usize, former: &[u64]) -> Option<u64> {
     let servers = |incarnation| shown.iter().filter(|it| it.0 == incarnation).count();
-    let candidates = shown.iter();
-    let candidates = candidates.filter(|it| !former.contains(&it.0) || 2 * servers(it.0) > named);
+    let candidates = shown.iter().filter(|it| !former.contains(&it.0) || 2 * servers(it.0) > named);
     let best = candidates.max_by_key(|(incarnation, index)| (servers(*incarnation), *index));
     best.map(|(incarnation, _)| *incarnation)
 }

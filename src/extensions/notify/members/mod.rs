@@ -196,8 +196,7 @@ impl MemberNotifier {
             Ok(EventDetails::KeyAdded { agent_id, .. }) => (agent_id, MailWarning::KeyAdded),
             Ok(EventDetails::KeyRequested { agent_id, .. }) => (agent_id, MailWarning::KeyRequested),
             Ok(EventDetails::ErasureOrdered { erasure_id, .. }) => {
-                let order = until_answered(|| client.erasure(*erasure_id)).await?;
-                let order = order.value.erasure;
+                let order = until_answered(|| client.erasure(*erasure_id)).await?.value.erasure;
                 match (order.agent_id, order.proposal_id) {
                     (Some(agent), None) => (agent, MailWarning::ErasureOrdered),
                     _ => return Ok(None),

@@ -172,8 +172,7 @@ impl Post {
 
     async fn hand_over(&mut self, letter: &MemberLetter) -> Result<(), DeliveryError> {
         let message = letter.message(&self.mailer, &self.cluster.id)?;
-        let connection = self.connection.take();
-        let mut connection = connection.expect("`delay` has connected before a mail is sent");
+        let mut connection = self.connection.take().expect("`delay` has connected before a mail is sent");
         connection.send(&message).await?;
         self.connection = Some(connection);
         Ok(())

@@ -106,8 +106,7 @@ impl MemberRecords {
             secret::create(&path, "")?;
         }
         let mut options = OpenOptions::new();
-        let file = options.read(true).append(true).open(&path);
-        let mut file = file.map_err(StateError::at(&path))?;
+        let mut file = options.read(true).append(true).open(&path).map_err(StateError::at(&path))?;
         let mut text = String::new();
         file.read_to_string(&mut text).map_err(StateError::at(&path))?;
         Ok(Journal { path, file, text })

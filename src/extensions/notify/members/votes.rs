@@ -141,8 +141,7 @@ impl VoteAnnouncer {
             return Ok(None);
         }
         // Until the decision is final, only an event can change anything.
-        let due_at = vote.0.report_due_at();
-        let due_at = due_at.map_or(Timestamp::MAX, Time::timestamp);
+        let due_at = vote.0.report_due_at().map_or(Timestamp::MAX, Time::timestamp);
         if Timestamp::now() < due_at {
             return Ok(Some(due_at));
         }
@@ -199,8 +198,7 @@ impl VoteAnnouncer {
         if members.is_empty() {
             return Ok(again);
         }
-        let group = group_name(client, space.id.as_ref()).await?;
-        let group = group.unwrap_or_else(|| post.cluster.name.clone());
+        let group = group_name(client, space.id.as_ref()).await?.unwrap_or_else(|| post.cluster.name.clone());
         let writer = post.writer(&self.folder)?;
         let allowance = Allowance::Space(space, limit);
         for member in members.iter().take(TURN_MAX) {

@@ -200,8 +200,7 @@ impl JoinQueue {
     /// The request of a key that an operator can approve: a pending one, or a refused one that replaces no key.
     pub fn approvable(&self, kid: &Kid) -> Result<JoinRequest, QueueError> {
         let replaces = |device: &DeviceRequest| device.replacement.is_some();
-        let refused = self.refused(kid)?;
-        let refused = refused.filter(|request| !request.device.as_ref().is_some_and(replaces));
+        let refused = self.refused(kid)?.filter(|request| !request.device.as_ref().is_some_and(replaces));
         self.asked(kid)?.or(refused).ok_or(QueueError::UnknownRequest(*kid))
     }
 

@@ -181,8 +181,7 @@ pub(crate) async fn uploaded(
     body: Body,
 ) -> Result<Json<ListOutcome>, JoinRefusal> {
     let manager = SpaceManager::of(&registrar, signed.member.clone()).await?;
-    let declared = headers.get(header::CONTENT_LENGTH);
-    let declared = declared.and_then(|value| value.to_str().ok()?.parse::<usize>().ok());
+    let declared = headers.get(header::CONTENT_LENGTH).and_then(|value| value.to_str().ok()?.parse::<usize>().ok());
     if declared.is_some_and(|bytes| bytes > BYTES_MAX) {
         let detail = t!("registrar-file-larger-than-mb", size = BYTES_MAX >> 20);
         return Err(refusal(StatusCode::PAYLOAD_TOO_LARGE, "too_large", detail));
@@ -276,8 +275,7 @@ async fn mail_invitations(
 ) -> Result<Vec<Option<MailQueuing>>, StateError> {
     let space = registrar.mail.folder.space(Some(manager.space.id.clone()));
     let mut mails = registrar.mail.first_mails(space)?;
-    let rows = plan.rows.iter().zip(links);
-    let rows = rows.map(|(row, link)| row.person.mail.clone().zip(link.clone()));
+    let rows = plan.rows.iter().zip(links).map(|(row, link)| row.person.mail.clone().zip(link.clone()));
     let rows: Vec<_> = rows.collect();
     let invite = move |row: Option<(String, (AgentId, String))>| {
         let queuing = row.map(|(address, (id, link))| mails.invite(&id, &address, &link, language));
@@ -290,8 +288,7 @@ async fn mail_invitations(
 fn check_room(manager: &SpaceManager, roster: &Roster, plan: &ListPlan) -> Result<(), JoinRefusal> {
     let (space, new) = (&manager.space, plan.count(RowStep::Invite));
     let free = space.quota.members.map(|max| max.saturating_sub(space.members));
-    let free = free.map_or(usize::MAX, |free| free as usize);
-    let free = free.saturating_sub(roster.awaited());
+    let free = free.map_or(usize::MAX, |free| free as usize).saturating_sub(roster.awaited());
     let free = free.min(INVITEES_MAX.saturating_sub(roster.invitees.len()));
     if new <= free {
         return Ok(());

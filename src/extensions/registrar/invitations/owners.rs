@@ -83,8 +83,7 @@ impl SpaceManager {
     async fn latest_of(&self, id: &AgentId) -> Result<InvitationEntry, JoinRefusal> {
         self.check_is_here(id)?;
         let recorded = self.client.invitations_of(id).await?;
-        let latest = recorded.and_then(|mut recorded| recorded.invitations.pop());
-        let latest = latest.ok_or_else(unknown)?;
+        let latest = recorded.and_then(|mut recorded| recorded.invitations.pop()).ok_or_else(unknown)?;
         if latest.role != Role::Member {
             return Err(forbidden(t!("registrar-only-operator-can")));
         }
@@ -126,8 +125,7 @@ pub(crate) async fn list(
 ) -> Result<Json<InviteePage>, JoinRefusal> {
     let manager = SpaceManager::of(&registrar, member).await?;
     let inviter = manager.inviter(&registrar);
-    let page = invitations::LIST.target().largest_pages();
-    let page = page.with_some("cursor", body.cursor);
+    let page = invitations::LIST.target().largest_pages().with_some("cursor", body.cursor);
     let page = manager.client.read(&page).await?.value;
     let invitees = inviter.invitees(Some(&manager.space.id)).await?;
     let invitations = page.agents.into_iter().filter_map(|mut recorded| {

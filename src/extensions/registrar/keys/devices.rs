@@ -99,8 +99,7 @@ pub(crate) async fn devices(
         DeviceCommand::List => {}
         DeviceCommand::Refuse(kid) => registrar.refuse_key(&sub, &kid).await?,
         DeviceCommand::Add => {
-            let proof = body.proof;
-            let proof = proof.ok_or_else(|| not_signed(Text::untranslated("the new key is missing")))?;
+            let proof = body.proof.ok_or_else(|| not_signed(Text::untranslated("the new key is missing")))?;
             let signer = statement.jwk.public_key().kid();
             registrar.queue_key(&member, signer, proof, WAIT).await?;
         }

@@ -118,8 +118,7 @@ async fn rename(
         return Err(unknown_key());
     }
     let notes = registrar.queue.key_notes();
-    let note = notes.read(&body.kid)?;
-    let mut note = note.unwrap_or_else(|| KeyNote::new(member.agent_id.clone(), None));
+    let mut note = notes.read(&body.kid)?.unwrap_or_else(|| KeyNote::new(member.agent_id.clone(), None));
     note.name = Some(body.name);
     notes.write(&body.kid, &note)?;
     Ok(Json(registrar.list_keys(&member)?))
@@ -164,8 +163,7 @@ async fn holder(
     let agent = notes.read(&kid)?.map(|note| note.agent).or(sub);
     let holder = registrar.find_holder(&kid, agent).await?;
     // If the key was registered just now, that has changed its note.
-    let note = notes.read(&kid)?;
-    let mut note = note.unwrap_or_else(|| KeyNote::new(holder.agent.clone(), Some(now())));
+    let mut note = notes.read(&kid)?.unwrap_or_else(|| KeyNote::new(holder.agent.clone(), Some(now())));
     if note.name.is_none() && name.is_some() {
         note.name = name;
         notes.write(&kid, &note)?;

@@ -107,8 +107,7 @@ impl RegistrarServer {
 
     /// Checks the proof for another key of a member, and returns what the registrar has to attest.
     async fn accept_device(&self, device: &DeviceRequest) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
-        let registered = self.registered(&device.agent).await?;
-        let registered = registered.filter(|agent| !agent.is_gone());
+        let registered = self.registered(&device.agent).await?.filter(|agent| !agent.is_gone());
         let registered = registered.ok_or_else(|| not_signed(t!("registrar-member-removed")))?;
         let invitation = registered.invitation(self.cluster_id, WAIT)?;
         if !is_backed_by(&registered.into_agent(), device) {
@@ -143,8 +142,7 @@ impl RegistrarServer {
         }
         if let Some(link) = device.replacement {
             let notes = self.queue.key_notes();
-            let note = notes.read(kid)?;
-            let mut note = note.unwrap_or_else(|| KeyNote::new(device.agent, Some(now)));
+            let mut note = notes.read(kid)?.unwrap_or_else(|| KeyNote::new(device.agent, Some(now)));
             note.is_replacement = true;
             notes.write(kid, &note)?;
             let used = self.use_invitation(&invitation, link.digest, &claims, device.proof);

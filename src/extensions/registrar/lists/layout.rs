@@ -150,8 +150,7 @@ fn best_headings(head: &[SheetRow]) -> Option<HeadingRows> {
 
 fn headings_in(row: &SheetRow) -> Vec<ColumnHeading> {
     let headings = row.cells().map(|cell| {
-        let start = cell.chars().take(HEADING_CHARS_MAX);
-        let start = start.map(|char| if char.is_control() { ' ' } else { char });
+        let start = cell.chars().take(HEADING_CHARS_MAX).map(|char| if char.is_control() { ' ' } else { char });
         let text = cleaned(&start.collect::<String>());
         let kind = HeadingKind::of(&text);
         ColumnHeading { text, kind }

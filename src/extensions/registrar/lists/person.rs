@@ -66,8 +66,7 @@ impl ListedPerson {
         }
         let id = cell(Meaning::Id).map(id).transpose()?;
         name::check(name, is_encoding_guessed)?;
-        let account = columns.iter().find(|it| it.kind == Some(HeadingKind::Account));
-        let account = account.map(|it| row.cell(it.at));
+        let account = columns.iter().find(|it| it.kind == Some(HeadingKind::Account)).map(|it| row.cell(it.at));
         let account = account.filter(|cell| cell.contains(char::is_alphanumeric));
         let mut cells = String::new();
         for cell in row.cells().take(columns.len()) {

@@ -181,8 +181,7 @@ impl ListPlan {
         let adds_mail = columns.iter().all(|column| column.meaning != Meaning::Mail)
             && self.rows.iter().any(|row| row.person.mail.is_some());
         let kept = columns.iter().filter(|column| column.is_kept);
-        let headings = ["name", "id", "link"].into_iter();
-        let headings = headings.chain(kept.map(ListColumn::kept_heading));
+        let headings = ["name", "id", "link"].into_iter().chain(kept.map(ListColumn::kept_heading));
         let mut table = CsvWriter::new(headings.chain(adds_mail.then_some("mail")));
         for (PlannedRow { person, .. }, link) in self.rows.iter().zip(links) {
             let Some((id, link)) = link else { continue };
@@ -334,8 +333,7 @@ impl<'m> RowMatcher<'m> {
             if !matches!(found, Ok((RowStep::Invite, _))) {
                 continue;
             }
-            let named = by_name.get(&loosely(&person.name));
-            let named = named.filter(|known| !known.has_other_mail(person));
+            let named = by_name.get(&loosely(&person.name)).filter(|known| !known.has_other_mail(person));
             let mail = person.fingerprint().mail.filter(|_| person.id.is_none());
             if let Some(known) = named.or_else(|| by_mail.get(&mail?)) {
                 *found = known.doubt();

@@ -10,8 +10,7 @@ const ADDRESS_BYTES_MAX: usize = 254;
 
 /// Returns the start of a cell for a message.
 pub(super) fn quoted(cell: &str) -> String {
-    let shown = cell.chars().filter(|char| !is_invisible(*char));
-    let shown = shown.map(|char| if char.is_control() { ' ' } else { char });
+    let shown = cell.chars().filter(|char| !is_invisible(*char)).map(|char| if char.is_control() { ' ' } else { char });
     shown.take(QUOTED_CHARS_MAX).collect()
 }
 
@@ -25,8 +24,7 @@ pub(super) fn cleaned(cell: &str) -> String {
         composed = cell.chars().filter(|char| !is_invisible(*char)).nfc().collect();
         &composed
     };
-    let words = text.trim().split([' ', '\u{a0}', '\u{202f}']);
-    let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
+    let words: Vec<_> = text.trim().split([' ', '\u{a0}', '\u{202f}']).filter(|word| !word.is_empty()).collect();
     words.join(" ")
 }
 

@@ -74,8 +74,7 @@ impl Claims {
 
     /// The person's display name; the user name or nickname if the provider sends no real name.
     pub(crate) fn name(&self) -> Option<String> {
-        let parts = [self.text("given_name"), self.text("family_name")];
-        let parts: Vec<_> = parts.into_iter().flatten().collect();
+        let parts: Vec<_> = [self.text("given_name"), self.text("family_name")].into_iter().flatten().collect();
         let joined = Some(parts.join(" ")).filter(|name| !name.is_empty());
         let names = [self.text("preferred_username"), self.text("nickname")];
         let name = self.text("name").map(str::to_owned).or(joined);
@@ -98,8 +97,7 @@ impl Claims {
     /// A label by which the person recognises the account, such as its email address.
     fn account(&self) -> Text {
         let names = [self.text("email"), self.text("preferred_username")];
-        let account = names.into_iter().flatten().next().map(str::to_owned);
-        let account = account.or_else(|| self.name());
+        let account = names.into_iter().flatten().next().map(str::to_owned).or_else(|| self.name());
         account.map_or_else(|| t!("registrar-person-without-name"), Text::verbatim)
     }
 }

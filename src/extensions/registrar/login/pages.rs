@@ -75,8 +75,7 @@ impl RegistrarPage {
         let (tag, direction) = (language.tag(), language.direction());
         let [title, body, footer] =
             [&self.title.plain(), &self.body, &footer(language, uri)].map(|text| text.to_html(language));
-        let command = self.command.as_ref();
-        let command = command.map_or_else(String::new, |command| format!("<pre>{command}</pre>\n"));
+        let command = self.command.as_ref().map_or_else(String::new, |command| format!("<pre>{command}</pre>\n"));
         format!(
             "<!doctype html>\n<html lang=\"{tag}\" dir=\"{direction}\">\n\
              <meta name=\"viewport\" content=\"width=device-width\">\n\

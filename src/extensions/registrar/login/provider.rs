@@ -105,8 +105,7 @@ impl ProviderFields {
     /// The algorithms that ID tokens may be signed with.
     pub(crate) fn signing_algorithms(&self) -> Vec<CoreJwsSigningAlgorithm> {
         let named = self.id_token_signing_alg_values_supported.iter();
-        let known = named.filter_map(|name| serde_json::from_value(name.clone()).ok());
-        let mut known: Vec<_> = known.collect();
+        let mut known: Vec<_> = named.filter_map(|name| serde_json::from_value(name.clone()).ok()).collect();
         // Every provider must support RS256.
         known.push(CoreJwsSigningAlgorithm::RsaSsaPkcs1V15Sha256);
         known
@@ -194,8 +193,7 @@ impl Provider {
         if let Some(token) = token {
             request = request.bearer_auth(token.secret());
         }
-        let response = request.send().await;
-        let response = response.map_err(|error| away(reason_of(&error)))?;
+        let response = request.send().await.map_err(|error| away(reason_of(&error)))?;
         let status = response.status();
         if status.is_server_error() || status == StatusCode::TOO_MANY_REQUESTS {
             return Err(away(status.to_string()));
@@ -203,8 +201,7 @@ impl Provider {
         if !status.is_success() {
             return Err(ProviderError::Unfit(format!("{url} answers {status}")));
         }
-        let body = read_within(response, ANSWER_BYTES_MAX).await;
-        let body = body.map_err(|error| away(reason_of(&error)))?;
+        let body = read_within(response, ANSWER_BYTES_MAX).await.map_err(|error| away(reason_of(&error)))?;
         serde_json::from_slice(&body.unwrap_or_default()).map_err(|error| {
             ProviderError::Unfit(format!("{url} does not answer like an OpenID Connect provider: {error}"))
         })
@@ -258,8 +255,7 @@ async fn send(http: reqwest::Client, request: HttpRequest) -> Result<HttpRespons
     if let Some(headers) = answer.headers_mut() {
         std::mem::swap(headers, response.headers_mut());
     }
-    let body = read_within(response, ANSWER_BYTES_MAX).await?;
-    let body = body.ok_or(HttpError::TooLong)?;
+    let body = read_within(response, ANSWER_BYTES_MAX).await?.ok_or(HttpError::TooLong)?;
     Ok(answer.body(body.to_vec())?)
 }
 

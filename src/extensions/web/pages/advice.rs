@@ -53,8 +53,7 @@ impl AdviceView {
         let name = |id: &AgentId| names.of(id).label();
         let changed = advice.changed.as_ref();
         // The page says in its first lines that the author chose the electors.
-        let warnings = advice.warnings.iter();
-        let warnings = warnings.filter(|it| it.kind != WarningKind::ChosenElectors);
+        let warnings = advice.warnings.iter().filter(|it| it.kind != WarningKind::ChosenElectors);
         let precedents = advice.precedents.iter();
         let forecasts = forecasts(advice, &name).into_iter();
         Self {

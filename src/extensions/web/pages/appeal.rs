@@ -188,8 +188,7 @@ impl AppealRights {
             return Ok(Self::default());
         }
         let rules = AppealRules::read(api, proposal).await?;
-        let until = proposal.state.closed_at;
-        let until = until.map(|closed| Time(closed.0.plus_s(rules.appeal_window_s)).timestamp());
+        let until = proposal.state.closed_at.map(|closed| Time(closed.0.plus_s(rules.appeal_window_s)).timestamp());
         let mut until = until.filter(|until| *until > Timestamp::now());
         if until.is_some() && !may_appeal(api, shell, proposal, appeal).await? {
             until = None;
@@ -309,8 +308,7 @@ impl WaitingAppeals {
         if !can_be_reviewer(api, shell).await? {
             return Ok(waiting);
         }
-        let list = ProposalQuery::of_status(Status::Appealed).target(WAITING_MAX);
-        let list = list.with("space", shell.space_name());
+        let list = ProposalQuery::of_status(Status::Appealed).target(WAITING_MAX).with("space", shell.space_name());
         for proposal in visible_items(api, list).await? {
             let Some(appeal) = AppealView::read(api, &proposal).await? else {
                 continue;

@@ -45,8 +45,7 @@ impl VoteCount {
             return Ok(None);
         }
         let results = read(api, results::OF_PROPOSAL.of(proposal.proposal_id).stale()).await?;
-        let full = results.options_result();
-        let full = full.map_err(|error| ApiError::unreadable("the result of a vote", &error))?;
+        let full = results.options_result().map_err(|error| ApiError::unreadable("the result of a vote", &error))?;
         let full = full.filter(|_| withheld(&results).is_none());
         let options = full.iter().flat_map(|full| &full.rules.options);
         let ids: Vec<String> = options.map(|option| option.id.clone()).collect();
@@ -256,8 +255,7 @@ async fn left_out(
         return Ok(BTreeMap::new());
     }
     let list = governance::EVIDENCE.of(proposal.proposal_id);
-    let evidence = visible_items(api, list.largest_pages().stale()).await?;
-    let evidence = evidence.into_iter();
+    let evidence = visible_items(api, list.largest_pages().stale()).await?.into_iter();
     let excluding = evidence.filter(|piece| piece.excludes && piece.round == proposal.state.round);
     Ok(excluding.map(|piece| (piece.agent, why_left_out(&piece.kind))).collect())
 }
@@ -287,8 +285,7 @@ async fn approvals(
     if u64::try_from(voters.len()) != Ok(results.results.total_votes) {
         return Ok(None);
     }
-    let ballots = cast.votes.iter();
-    let ballots: BTreeMap<_, _> = ballots.map(|vote| (&vote.voter, vote)).collect();
+    let ballots: BTreeMap<_, _> = cast.votes.iter().map(|vote| (&vote.voter, vote)).collect();
     let counted = voters.iter().filter(|voter| !left_out.contains_key(voter));
     let mut approvals = BTreeMap::new();
     for vote in counted.filter_map(|voter| ballots.get(voter)) {
@@ -348,8 +345,7 @@ pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
         Some(by_option) => Some(by_option.sheet(&count.names).table),
         None => count.has_sides().then(|| {
             let shares = count.results.present.map_or(count.results.results.weighted_results, |it| it.shares);
-            let shares = [shares.r#for, shares.against, shares.abstain];
-            let shares = shares.map(|share| Some(percent(share.0)));
+            let shares = [shares.r#for, shares.against, shares.abstain].map(|share| Some(percent(share.0)));
             count.sides(t!("count-share-voting-power"), shares)
         }),
     });

@@ -60,8 +60,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
         link("/decisions", &[("space", space.as_deref()), ("show", show), ("cursor", cursor)])
     };
     let only_open = request.parameter("show").as_deref() == Some("open");
-    let list = proposals::LIST.target().with("limit", SHOWN);
-    let list = list.with_some("status", only_open.then_some("active"));
+    let list = proposals::LIST.target().with("limit", SHOWN).with_some("status", only_open.then_some("active"));
     let list = list.with_some("space", space.as_ref());
     let found = read(api, list.with_some("cursor", request.parameter("cursor"))).await?;
     let next = found.next_cursor.map(|cursor| address(only_open, Some(&cursor)));

@@ -98,8 +98,7 @@ async fn deletion(api: &dyn Api, shell: &Shell) -> Result<Option<Moment>, ApiErr
 
 /// The open votes of the reader's space that are not among `own`.
 async fn others(api: &dyn Api, shell: &Shell, own: &[OpenVote]) -> Result<Vec<ProposalRow>, ApiError> {
-    let list = proposals::LIST.target().with("space", shell.space_name());
-    let list = list.with("status", Status::Voting.as_str());
+    let list = proposals::LIST.target().with("space", shell.space_name()).with("status", Status::Voting.as_str());
     let mut open = visible_items(api, list.with("limit", OPEN_SHOWN)).await?;
     open.retain(|proposal| {
         let is_own = |own: &OpenVote| own.proposal.proposal_id == proposal.proposal_id;

@@ -266,8 +266,7 @@ impl MarkdownWriter<'_> {
     /// The words after the opening fence become the first line of the block.
     fn code_block(&mut self, range: &Range<usize>) -> Option<fmt::Result> {
         let typed = &self.source[range.clone()];
-        let code = between_marks(typed, typed.chars().next()?)?;
-        let code = code.trim_start_matches('\n').trim_end_matches(BLANK);
+        let code = between_marks(typed, typed.chars().next()?)?.trim_start_matches('\n').trim_end_matches(BLANK);
         let code = escape(code, Html).ok().filter(|_| !code.is_empty())?;
         Some(write!(self.html, "<pre dir=auto>{code}</pre>"))
     }

@@ -81,8 +81,7 @@ impl Period {
     /// Reads the fields of the form. An empty or invalid field gets its default.
     fn parse(request: &BrowserRequest<'_>, now: Timestamp) -> Self {
         let seconds = request.parameter("offset").and_then(|it| it.parse().ok());
-        let offset = seconds.and_then(|seconds| Offset::from_seconds(seconds).ok());
-        let offset = offset.unwrap_or(Offset::UTC);
+        let offset = seconds.and_then(|seconds| Offset::from_seconds(seconds).ok()).unwrap_or(Offset::UTC);
         let date = |name| request.parameter(name)?.parse::<Date>().ok();
         let to = date("to").unwrap_or_else(|| TimeZone::fixed(offset).to_datetime(now).date());
         let from = date("from").unwrap_or_else(|| to.saturating_sub(DAYS_DEFAULT.days()));
@@ -103,8 +102,7 @@ async fn closed_in(
 ) -> Result<(Vec<ProposalNo>, Option<String>), ApiError> {
     let mut found = Vec::new();
     for _ in 0..READS_MAX {
-        let list = results::DECISIONS.target().with("limit", SHOWN - found.len());
-        let list = list.with_some("space", space);
+        let list = results::DECISIONS.target().with("limit", SHOWN - found.len()).with_some("space", space);
         let page = read(api, list.with_some("cursor", cursor).stale()).await?;
         for decision in page.decisions {
             let day = period.day_of(decision.closed_at.timestamp());

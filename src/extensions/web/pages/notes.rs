@@ -98,8 +98,7 @@ impl Note {
     pub(super) fn of_draft(draft: &Draft, names: &Names) -> Vec<Self> {
         let texts = [&draft.title, &draft.text, &draft.options];
         let texts = DraftChars(texts.map(|text| text.chars().collect()));
-        let suggestions = draft.suggestions.iter();
-        let suggestions = suggestions.map(|it| (Self::of_suggestion(it, &texts, names), None));
+        let suggestions = draft.suggestions.iter().map(|it| (Self::of_suggestion(it, &texts, names), None));
         let comments = draft.comments.iter().map(|comment| {
             let mut note = Self::of_comment(comment, names);
             note.passage = comment.passage.map(|passage| {
@@ -118,8 +117,7 @@ impl Note {
 
     /// The comments on a proposal, each with its replies.
     pub(super) fn of_thread(comments: &[Comment], names: &Names) -> Vec<Self> {
-        let notes = comments.iter();
-        let notes = notes.map(|it| (Self::of_comment(it, names), it.reply_to.clone()));
+        let notes = comments.iter().map(|it| (Self::of_comment(it, names), it.reply_to.clone()));
         with_replies(notes.collect())
     }
 
@@ -171,8 +169,7 @@ impl Note {
 /// Puts each reply below the note with which its conversation began. Each note comes with the id of the one that it answers.
 /// A reply to a deleted note begins a conversation of its own.
 fn with_replies(notes: Vec<(Note, Option<String>)>) -> Vec<Note> {
-    let places = notes.iter().enumerate();
-    let places: BTreeMap<&str, usize> = places.map(|(at, (note, _))| (&*note.id, at)).collect();
+    let places: BTreeMap<&str, usize> = notes.iter().enumerate().map(|(at, (note, _))| (&*note.id, at)).collect();
     let parents = notes.iter().map(|(_, parent)| places.get(parent.as_deref()?));
     let parents: Vec<Option<usize>> = parents.map(Option::<&usize>::copied).collect();
     // A node's clock can put a reply before its parent, and a dishonest node can make a cycle.

@@ -177,8 +177,7 @@ fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(Text, Vec<T
     if let Some(election) = ElectionOutcome::of(proposal) {
         return Some(election.headline());
     }
-    let funded = count.and_then(VoteCount::funded);
-    let funded = funded.filter(|_| outcome_of(proposal) == Some(Outcome::Approved))?;
+    let funded = count.and_then(VoteCount::funded).filter(|_| outcome_of(proposal) == Some(Outcome::Approved))?;
     let words = t!("outcome-funded", funded = funded.len(), options = proposal.options().len());
     Some((words, vec![t!("outcome-funded-names", names = name_list(&funded))]))
 }

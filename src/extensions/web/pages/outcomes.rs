@@ -101,9 +101,7 @@ impl OutcomeChart {
 
 pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let space = listed_space(api, &mut shell, request).await?;
-    let by = request.parameter("by");
-    let by = by.and_then(|by| OutcomeGrouping::named(&by));
-    let by = by.unwrap_or_default();
+    let by = request.parameter("by").and_then(|by| OutcomeGrouping::named(&by)).unwrap_or_default();
     let target = outcomes::READ.target().with("by", by.as_str());
     let found = read(api, target.with_some("space", space.as_ref())).await?;
     let authors = found.groups.iter().filter(|_| by == OutcomeGrouping::Author);
@@ -124,8 +122,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
     });
     let groups: Vec<_> = groups.collect();
     let address = |by| link("/outcomes", &[("space", space.as_deref()), ("by", Some(by))]);
-    let overdue = found.overdue.iter();
-    let overdue = overdue.map(|it| (it.clone(), names.of(&it.author), it.due_at.into()));
+    let overdue = found.overdue.iter().map(|it| (it.clone(), names.of(&it.author), it.due_at.into()));
     let page = OutcomesPage {
         shell,
         groupings: OutcomeGrouping::ALL.map(|it| (address(it.as_str()), grouping_words(it).0, it == by)),

@@ -247,8 +247,7 @@ fn remarks(proposal: &Proposal) -> Vec<Text> {
     let content = serde_json::from_str::<RulesContent>(proposal.content.get()).ok();
     let is_change = proposal.r#type == ProposalType::ConfigurationChange;
     let of_meetings = content.filter(|_| is_change).map(|it| Text::paragraph(meeting_rules(&it.meeting_rules)));
-    let chosen = proposal.has_chosen_electors();
-    let chosen = chosen.then(|| t!("proposal-author-chose-who-votes"));
+    let chosen = proposal.has_chosen_electors().then(|| t!("proposal-author-chose-who-votes"));
     [
         opens,
         unopened,

@@ -109,8 +109,7 @@ impl ProposePage {
 
     /// The amounts that were typed, while the form cannot ask for them because the cluster does not answer.
     fn kept_amounts(&self) -> impl Iterator<Item = &(String, String)> {
-        let pairs = self.fields.pairs().iter();
-        pairs.filter(|(name, _)| self.picker.is_none() && name.contains('.'))
+        self.fields.pairs().iter().filter(|(name, _)| self.picker.is_none() && name.contains('.'))
     }
 
     fn invalid_fields(&self) -> Vec<&'static str> {

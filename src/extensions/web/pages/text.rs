@@ -65,8 +65,7 @@ pub(super) fn address_of(word: &str) -> Option<String> {
 fn without_punctuation(word: &str) -> &str {
     let bare = word.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '\'']);
     let closing = word[bare.len()..].bytes().take_while(|byte| *byte == b')');
-    let open = bare.matches('(').count();
-    let open = open.saturating_sub(bare.matches(')').count());
+    let open = bare.matches('(').count().saturating_sub(bare.matches(')').count());
     &word[..bare.len() + closing.take(open).count()]
 }
 

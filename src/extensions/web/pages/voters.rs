@@ -197,8 +197,7 @@ impl Represented {
         if proposal.state.secret {
             return Ok(Self::default());
         }
-        let list = votes::NON_VOTERS.of(proposal.proposal_id);
-        let list = list.with("delegate", reader).with("limit", LISTED_MAX);
+        let list = votes::NON_VOTERS.of(proposal.proposal_id).with("delegate", reader).with("limit", LISTED_MAX);
         let Some(page) = read_if_known(api, list.stale()).await? else {
             return Ok(Self::default());
         };

@@ -226,8 +226,7 @@ fn can_end_part(elector: &Elector) -> bool {
 fn columns_of(part: &[Elector]) -> [Vec<u8>; 3] {
     let ids: Ids = part.iter().map(|it| (it.agent, it.id.clone())).collect();
     let powers: Powers = part.iter().map(|it| (it.power, it.zero, it.credits)).collect();
-    let delegates = (0..).zip(part).filter_map(|(position, it)| Some((position, it.delegate?)));
-    let delegates: Delegates = delegates.collect();
+    let delegates: Delegates = (0..).zip(part).filter_map(|(position, it)| Some((position, it.delegate?))).collect();
     [
         codec::encode_record(&ids, codec::USUAL_BYTES),
         codec::encode_record(&powers, codec::USUAL_BYTES),

@@ -89,8 +89,7 @@ impl Policies {
 
     /// Returns the policy that a category uses in a space, which can have its own choice.
     pub fn chosen(&self, space: Option<&SpaceRecord>, category: Category) -> &Policy {
-        let own = space.and_then(|space| space.policies.get(&category));
-        let own = own.and_then(|name| self.newest.get(name));
+        let own = space.and_then(|space| space.policies.get(&category)).and_then(|name| self.newest.get(name));
         own.map_or_else(|| self.for_category(category), |record| &record.policy)
     }
 
@@ -112,8 +111,7 @@ impl Policies {
     /// Returns all policies, sorted by name, with the categories that use them.
     pub fn iter(&self) -> impl Iterator<Item = (&PolicyRecord, Vec<Category>)> {
         self.newest.values().map(|record| {
-            let pointing = self.categories.iter();
-            let pointing = pointing.filter(|(_, name)| **name == record.policy.name);
+            let pointing = self.categories.iter().filter(|(_, name)| **name == record.policy.name);
             (record, pointing.map(|(category, _)| *category).collect())
         })
     }

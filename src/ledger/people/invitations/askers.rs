@@ -36,8 +36,7 @@ impl Ledger {
         };
         let own_space = self.spaces.space_of(asker).map(|space| &space.id);
         let is_here = own_space.is_some() && own_space == record.space.as_ref();
-        let asker = self.agents.get(asker);
-        let asker = asker.filter(|asker| is_here && asker.standing.may_vote());
+        let asker = self.agents.get(asker).filter(|asker| is_here && asker.standing.may_vote());
         let role = asker.map_or(Role::Reader, |asker| asker.role);
         if role < Role::Manager {
             return Err(InvitationFault::NotAManager.into());

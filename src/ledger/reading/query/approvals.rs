@@ -113,8 +113,7 @@ pub fn approval(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Approval
     let text = document(archive, no)?.unwrap_or_default();
     let text = String::from_utf8(text).map_err(|error| unreadable(error.to_string()))?;
     let document = Document::parse(&text).map_err(|refusal| unreadable(refusal.to_string()))?;
-    let approval = Approval::read(&document.content);
-    let approval = approval.map_err(|refusal| unreadable(refusal.to_string()))?;
+    let approval = Approval::read(&document.content).map_err(|refusal| unreadable(refusal.to_string()))?;
     // Up to level 2 the metadata are free text, so only the requester's program observes this time.
     let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST).unwrap_or_default();
     let mut last_ballots = BTreeMap::new();

@@ -106,8 +106,7 @@ impl ClosedVote {
     ///
     /// The outcome of a secret vote is [`Outcome::Sealed`] if it keeps its quorum.
     pub fn count_without(&self, agents: &BTreeSet<AgentId>) -> CountResult {
-        let electors = self.electors.iter();
-        let electors: Vec<_> = electors.filter(|it| !agents.contains(&it.id)).collect();
+        let electors: Vec<_> = self.electors.iter().filter(|it| !agents.contains(&it.id)).collect();
         let index_of = |id: &AgentId| {
             let index = electors.binary_search_by(|elector| elector.id.cmp(id));
             ElectorIndex::try_from(index.ok()?).ok()
@@ -115,8 +114,7 @@ impl ClosedVote {
         let frozen = self.terms_for(&electors, agents);
         let mut poll = Poll::new(frozen.method);
         for elector in &electors {
-            let delegate = elector.delegate;
-            let delegate = delegate.and_then(|index| self.electors.get(index as usize));
+            let delegate = elector.delegate.and_then(|index| self.electors.get(index as usize));
             let delegate = delegate.and_then(|delegate| index_of(&delegate.id));
             let is_trusted = frozen.policy.trusted.contains(&elector.id);
             poll.admit(elector, delegate, is_trusted);

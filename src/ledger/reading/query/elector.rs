@@ -52,8 +52,7 @@ pub fn electors_after(
     let mut found = view.electors(proposal.no, first, limit.saturating_add(1))?;
     let has_more = found.len() > limit;
     found.truncate(limit);
-    let next = found.last().filter(|_| has_more);
-    let next = next.map(|elector| elector.id.clone());
+    let next = found.last().filter(|_| has_more).map(|elector| elector.id.clone());
     let items = found.into_iter().map(|elector| {
         let delegate = delegate_of(&view, proposal, &elector)?;
         Ok((elector, delegate))
@@ -113,8 +112,7 @@ pub fn open_votes(
     let rows = Rows::before(Table::Open, before.map(key::proposal));
     let found = rows.page(archive, limit, |row_key, _| {
         let no = ProposalNo(last_number(row_key, "proposal")?);
-        let record = ProposalRecord::read(archive, row_key)?;
-        let record = record.filter(|record| record.status == Status::Voting);
+        let record = ProposalRecord::read(archive, row_key)?.filter(|record| record.status == Status::Voting);
         let (Some(record), Some(frozen)) = (&record, record.as_ref().and_then(|r| r.frozen.as_ref())) else {
             return Ok((no, None));
         };
@@ -131,8 +129,7 @@ pub fn open_votes(
         let delegate = delegate_of(&view, record, &elector)?;
         Ok((no, Some((record.clone(), delegate))))
     })?;
-    let items = found.items.into_iter();
-    let items = items.map(|(record, delegate)| Ok((with_tally(archive, record)?, delegate)));
+    let items = found.items.into_iter().map(|(record, delegate)| Ok((with_tally(archive, record)?, delegate)));
     Ok(Page { items: items.collect::<Result<_, ArchiveError>>()?, next: found.next })
 }
 

@@ -53,10 +53,8 @@ fn roll_call(archive: &dyn Archive, closing: &ClosingRecord, ending: Ending) -> 
     let missing = |what: &str| ArchiveError { reason: format!("{no} was voted on and has no {what}") };
     let closed = round(archive, no, closing.round)?.ok_or_else(|| missing("record of its round"))?;
     let record = ProposalRecord::read(archive, &key::proposal(no))?;
-    let frozen = record.and_then(|record| record.frozen);
-    let frozen = frozen.ok_or_else(|| missing("record of its opening"))?;
-    let electors = electorate(archive, no)?.ok_or_else(|| missing("electorate"))?;
-    let electors = electors.electors.into_iter();
+    let frozen = record.and_then(|record| record.frozen).ok_or_else(|| missing("record of its opening"))?;
+    let electors = electorate(archive, no)?.ok_or_else(|| missing("electorate"))?.electors.into_iter();
     let mut electors: BTreeMap<AgentId, Option<ElectorVote>> = electors.map(|elector| (elector.id, None)).collect();
     for (voter, ballot) in counted(archive, &frozen, &closed, closing)? {
         let answer = ElectorVote { side: ballot.marks.side().map_or(Side::Neither, Side::from), cast_at: ballot.time };

@@ -71,15 +71,13 @@ impl FrequentVoters {
 
     /// Selects the voters of the panel.
     fn draw(&self, archive: &dyn Archive, draw: &PanelCriteria) -> Result<Panel, ArchiveError> {
-        let lots = self.voters.iter().map(|no| (lot(draw.seed, *no), *no));
-        let mut lots: Vec<_> = lots.collect();
+        let mut lots: Vec<_> = self.voters.iter().map(|no| (lot(draw.seed, *no), *no)).collect();
         lots.sort_unstable();
         lots.truncate(draw.voters_max);
         let drawn: Vec<AgentNo> = lots.into_iter().map(|(_, no)| no).collect();
         let mut ids = self.ids(archive, &drawn)?;
         let mut sides = self.sides(archive, &drawn)?;
-        let voters = drawn.iter();
-        let voters = voters.filter_map(|no| Some((ids.remove(no)?, sides.remove(no)?)));
+        let voters = drawn.iter().filter_map(|no| Some((ids.remove(no)?, sides.remove(no)?)));
         let proposals = self.decisions.clone();
         Ok(Panel::drawn(proposals, voters, self.voters.len(), draw.seed))
     }

@@ -51,8 +51,7 @@ pub fn named_key(archive: &dyn Archive, id: &AgentId, kid: &Kid) -> Result<Optio
     if let Some(retired) = retired {
         return Ok(Some(AgentKey { key: retired.key, attestation: retired.attestation, proof: retired.proof }));
     }
-    let guest = GuestKeyRecord::read(archive, &key::kid(kid))?;
-    let guest = guest.filter(|guest| guest.agent == *id);
+    let guest = GuestKeyRecord::read(archive, &key::kid(kid))?.filter(|guest| guest.agent == *id);
     Ok(guest.map(GuestKeyRecord::into_key))
 }
 
@@ -97,8 +96,7 @@ pub fn decrypted(
         return Ok(Ok(recounted));
     };
     let epoch = decryption.joint_key.id.epoch;
-    let committee = epochs::committee(archive, genesis.trust(), epoch)?;
-    let committee = committee.and_then(|record| record.committee().ok());
+    let committee = epochs::committee(archive, genesis.trust(), epoch)?.and_then(|record| record.committee().ok());
     let committee = committee
         .ok_or_else(|| ArchiveError { reason: format!("a joint key belongs to epoch {epoch}, which is missing") })?;
     Ok(recounted.decrypt(&decryption, &committee, &Signatures::default()))

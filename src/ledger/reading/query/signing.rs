@@ -123,8 +123,7 @@ pub fn verified_signing_shares(
     genesis: &Genesis,
     id: &JointKeyId,
 ) -> Result<Option<(DealtShares, KeyRecord)>, ArchiveError> {
-    let shares = JointKeyRecord::read(archive, &key::number(id.number))?;
-    let shares = shares.filter(|shares| shares.id == *id);
+    let shares = JointKeyRecord::read(archive, &key::number(id.number))?.filter(|shares| shares.id == *id);
     let verify = |shares| shares_for_signing(archive, genesis.trust(), &shares);
     shares.map(verify).transpose()
 }

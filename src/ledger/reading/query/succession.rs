@@ -111,8 +111,7 @@ impl ProvenCommittee {
             }
             CommitteeProof::Certificate(envelope) => {
                 let committee = self.record.as_ref()?.committee().ok()?;
-                let certificate = Certificate::parse(envelope.as_bytes()).ok()?;
-                let certificate = certificate.verify(&committee).ok()?;
+                let certificate = Certificate::parse(envelope.as_bytes()).ok()?.verify(&committee).ok()?;
                 let statement = Statement::parse(certificate.statement()).ok()?;
                 let is_ours = statement.cluster == genesis.cluster_id();
                 let next = statement.next_committee.filter(|_| is_ours)?;

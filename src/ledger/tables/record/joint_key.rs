@@ -154,8 +154,7 @@ impl JointKeyRecord {
 
 impl PartialDecryptionsRecord {
     pub(crate) fn has(&self, seat: SeatNo) -> bool {
-        let mut all = self.partial_decryptions.iter();
-        all.any(|partial| partial.seat() == seat)
+        self.partial_decryptions.iter().any(|partial| partial.seat() == seat)
     }
 
     /// Returns true if there are enough to decrypt the sum.

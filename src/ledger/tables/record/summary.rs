@@ -95,8 +95,7 @@ impl AgentSummary {
 
     /// Returns the key with this thumbprint, if the agent has it.
     pub fn key_named(&self, kid: &Kid) -> Option<&PublicKey> {
-        let mut keys = self.keys();
-        keys.find(|key| key.kid() == kid).map(HeldKey::public_key)
+        self.keys().find(|key| key.kid() == kid).map(HeldKey::public_key)
     }
 
     /// Returns true if the agent is in at least one of the groups.

@@ -118,8 +118,7 @@ impl Autopilot {
 
     fn observe(&self) {
         let status = self.raft.status();
-        let members = status.members.iter().map(|member| self.see(member));
-        let members = members.collect();
+        let members = status.members.iter().map(|member| self.see(member)).collect();
         self.seen().observe(status.term, members, Instant::now());
     }
 

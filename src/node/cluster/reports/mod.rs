@@ -143,8 +143,7 @@ impl PeerReports {
     }
 
     fn voters(&self) -> Vec<NodeId> {
-        let members = self.raft.members().into_iter();
-        members.filter(|it| it.role == RaftMemberRole::Voter).map(|it| it.id).collect()
+        self.raft.members().into_iter().filter(|it| it.role == RaftMemberRole::Voter).map(|it| it.id).collect()
     }
 
     pub(crate) fn votes(&self, node: NodeId) -> bool {

@@ -65,8 +65,7 @@ impl FinalRounds {
                 continue;
             };
             // A ruling, a cancellation and a decryption close a round for the second time.
-            let earlier = closing.supersedes.map(|it| query::closing(&public, it));
-            let earlier = earlier.transpose()?.flatten();
+            let earlier = closing.supersedes.map(|it| query::closing(&public, it)).transpose()?.flatten();
             if earlier.is_none_or(|earlier| earlier.round != closing.round) {
                 tallies.push(closing.tally);
             }

@@ -109,8 +109,7 @@ impl RestorePlan {
             let table = Table::from_id(table).context("it names an unknown table")?;
             Ok(Change { table, key, value })
         });
-        let erased = plan.erased.into_iter();
-        let erased = erased.map(|(no, order)| Ok((ErasureNo(no), ErasureRecord::decode(&order)?)));
+        let erased = plan.erased.into_iter().map(|(no, order)| Ok((ErasureNo(no), ErasureRecord::decode(&order)?)));
         let (index, applied) = plan.applied;
         Ok(Self {
             snapshot: Digest::from_bytes(plan.snapshot),

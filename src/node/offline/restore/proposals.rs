@@ -60,8 +60,7 @@ pub(super) fn open_votes(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<S
 /// Returns the period in which people can act on a proposal, and its end.
 fn running_period(record: &ProposalRecord) -> Option<(&'static str, LedgerTime)> {
     // No approval can be used after a restore.
-    let frozen = record.frozen.as_ref();
-    let frozen = frozen.filter(|_| record.kind != ProposalType::Approval)?;
+    let frozen = record.frozen.as_ref().filter(|_| record.kind != ProposalType::Approval)?;
     match record.status {
         _ if record.is_open_in_meeting() => None,
         // Secret votes begin again, with a new deadline.

@@ -330,8 +330,7 @@ impl Installer {
     /// Connects to the members that this node does not know yet, so that the guard can ask them. The configuration
     /// counts too, since a forged snapshot may leave members out.
     fn connect(&self, header: &SnapshotHeader) -> Result<TemporaryConnections, PeerRefusal> {
-        let members = members_at(&header.applied).map_err(PeerRefusal::failed)?;
-        let members = members.into_iter().take(MEMBERS_MAX);
+        let members = members_at(&header.applied).map_err(PeerRefusal::failed)?.into_iter().take(MEMBERS_MAX);
         let members = members.filter_map(|(id, (node, _))| Some((id, node.peer_addr.parse().ok()?)));
         let own = self.core.metrics().borrow_watched().id;
         let mut added = BTreeSet::new();

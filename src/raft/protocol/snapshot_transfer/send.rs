@@ -128,8 +128,7 @@ impl Transmission<'_> {
         let file = self.file_to_send(snapshot).await?;
         let opened = file.clone();
         let opened = blocking(move || open(opened)).await;
-        let last = opened.map_err(SendError::from)?.meta.last_log_id;
-        let last = last.ok_or(SendError::Empty)?;
+        let last = opened.map_err(SendError::from)?.meta.last_log_id.ok_or(SendError::Empty)?;
         match self.send_file(last, &file).await {
             Ok(response) => Ok(response),
             Err(SendFailure::OfPeer(error)) => Err(error),
@@ -227,8 +226,7 @@ impl Transmission<'_> {
                     return Err(SendError::Refused { to }.into());
                 }
                 SnapshotResult::SendFrom { offset } => {
-                    let piece = read_piece(Arc::clone(&open), offset, bytes);
-                    let piece = piece.await.map_err(unreadable)?;
+                    let piece = read_piece(Arc::clone(&open), offset, bytes).await.map_err(unreadable)?;
                     step(SnapshotStep::Chunk { offset, data: Blob(&piece) }).await?
                 }
             };

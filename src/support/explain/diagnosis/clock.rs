@@ -18,8 +18,7 @@ pub(super) fn nodes_ahead(examined: &Examination<'_>) -> SignedDuration {
     let written = examined.status.ledger_time.map(Time::timestamp);
     let written = written.filter(|time| *time > examined.now && !was_corrected);
     let time = times.get(times.len() / 2).copied().or(written);
-    let ahead = time.map(|time| time.duration_since(examined.now));
-    let ahead = ahead.filter(|ahead| ahead.abs() >= DIFFERENCE_MIN);
+    let ahead = time.map(|time| time.duration_since(examined.now)).filter(|ahead| ahead.abs() >= DIFFERENCE_MIN);
     ahead.unwrap_or_default()
 }
 

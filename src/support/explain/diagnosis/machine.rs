@@ -25,8 +25,7 @@ pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
     // A missing leader is reported once for the cluster, or as a node that is cut off.
     let alarms = node.alarms.iter().filter(|alarm| alarm.code != "no_leader");
     let alarms = alarms.map(|alarm| {
-        let remedy = alarm.remedy.as_deref();
-        let remedy = remedy.unwrap_or("see \"Solve problems\" in docs/operations/problems.md");
+        let remedy = alarm.remedy.as_deref().unwrap_or("see \"Solve problems\" in docs/operations/problems.md");
         Finding::new(&alarm.code, alarm.problem(), remedy).since(alarm.since)
     });
     let measured = [

@@ -70,8 +70,7 @@ fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
 /// Finds a leader that no other voter can call. If only one node fails to call it, the fault may be on either side.
 fn unreachable_leader(examined: &Examination<'_>) -> Option<Finding> {
     let leader = examined.status.member(examined.status.leader?)?;
-    let others = examined.status.members.iter();
-    let others = others.filter(|member| member.id != leader.id && !member.is_silent());
+    let others = examined.status.members.iter().filter(|member| member.id != leader.id && !member.is_silent());
     let (failing, calling): (Vec<_>, Vec<_>) = others
         .filter_map(|member| Some((member, examined.reading(member)?)))
         .partition(|(_, node)| has_alarm(node, "no_leader"));

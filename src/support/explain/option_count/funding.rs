@@ -71,8 +71,7 @@ pub struct FundedOption {
 impl Funding {
     pub(super) fn sheet(&self, names: OptionNames<'_>) -> CountSheet {
         let is_funded = |option: &OptionNo| self.supporters(*option).is_some();
-        let others = (0..).map(OptionNo).take(names.names.len());
-        let others: Vec<_> = others.filter(|option| !is_funded(option)).collect();
+        let others: Vec<_> = (0..).map(OptionNo).take(names.names.len()).filter(|option| !is_funded(option)).collect();
         let others = (!others.is_empty())
             .then(|| Text::paragraph([t!("count-not-funded", names = names.list(&others)), self.rule()]));
         let tied = self.greedy.as_ref().filter(|greedy| !greedy.tied.is_empty());

@@ -25,8 +25,7 @@ fn order(stv: &Stv) -> Vec<OptionNo> {
     let elected = stv.stages.iter().flat_map(|stage| &stage.elected);
     let mut order: Vec<OptionNo> = elected.copied().collect();
     for stage in stv.stages.iter().rev() {
-        let others = stage.votes.iter();
-        let mut others: Vec<_> = others.filter(|(it, _)| !order.contains(it)).collect();
+        let mut others: Vec<_> = stage.votes.iter().filter(|(it, _)| !order.contains(it)).collect();
         others.sort_by_key(|(option, votes)| (Reverse(**votes), **option));
         order.extend(others.into_iter().map(|(option, _)| *option));
     }

@@ -24,8 +24,7 @@ pub(super) async fn by_default(
 ) -> Result<Vec<(String, Jwk)>, Failure> {
     let status = client.status().await?.value;
     let history = KeyHistory::ask(client).await?;
-    let register = operator.map(Register::read).transpose()?.flatten();
-    let register = register.unwrap_or_default();
+    let register = operator.map(Register::read).transpose()?.flatten().unwrap_or_default();
     // This copy of the operator's folder may be older than a change of the committee.
     let recorded = |node| register.nodes.get(&node)?.seat_key.filter(|key| !history.has_dropped(*key));
     let seats = choose(&status.members, &history.present, recorded);
@@ -66,8 +65,7 @@ fn choose(members: &[Member], present: &[SeatStatus], recorded: impl Fn(u64) -> 
     if quorum.is_some_and(|quorum| answering < usize::from(quorum)) {
         seats.retain(|(node, ..)| !node.is_silent());
     }
-    let seats = seats.into_iter();
-    seats.map(|(_, name, key)| (name, key)).collect()
+    seats.into_iter().map(|(_, name, key)| (name, key)).collect()
 }
 
 fn unknown_key(name: &str, seats: &[(String, Jwk)]) -> Failure {

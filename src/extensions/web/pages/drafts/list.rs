@@ -82,8 +82,7 @@ impl RecentDrafts {
         let Some(found) = read_beside(api, shell, list).await else {
             return Ok(Self::default());
         };
-        let open = found.drafts.into_iter();
-        let open = open.filter(|draft| draft.proposal_id.is_none());
+        let open = found.drafts.into_iter().filter(|draft| draft.proposal_id.is_none());
         let rows = DraftRow::read_all(api, open.take(SHOWN_AT_HOME).collect()).await?;
         Ok(Self { rows })
     }

@@ -69,8 +69,7 @@ impl DraftPage {
     }
 
     fn periods(&self) -> Vec<SettingChoice> {
-        let periods = choices::periods(self.draft.period_s).into_iter();
-        let periods = periods.filter(|(value, _)| value != UNTIL);
+        let periods = choices::periods(self.draft.period_s).into_iter().filter(|(value, _)| value != UNTIL);
         let periods = periods.map(|(value, words)| SettingChoice {
             is_chosen: value == self.fields.period(),
             body: json!({"period_s": value.parse::<u64>().ok()}).to_string(),

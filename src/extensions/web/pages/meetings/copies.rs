@@ -138,8 +138,7 @@ pub(super) async fn page(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let agenda = Agenda(&meeting);
-    let item = request.parameter("of").and_then(|id| agenda.item(id.parse().ok()?));
-    let item = item.ok_or_else(ApiError::hidden)?;
+    let item = request.parameter("of").and_then(|id| agenda.item(id.parse().ok()?)).ok_or_else(ApiError::hidden)?;
     let amendment = item.passed_amendment;
     let original = read(api, proposals::READ.of(amendment.unwrap_or(item.proposal_id))).await?;
     let can_add = item.takes_candidates && original.budget.is_none();

@@ -106,8 +106,7 @@ impl Delegators {
         let has_more = found.as_ref().is_some_and(|it| it.next_cursor.is_some());
         let found = found.map(|it| it.delegations).unwrap_or_default();
         let names = Names::read(api, found.iter().map(|it| &it.from)).await?;
-        let shown = found.iter().map(|it| (names.of(&it.from), subject(&it.scope)));
-        let mut shown: Vec<_> = shown.collect();
+        let mut shown: Vec<_> = found.iter().map(|it| (names.of(&it.from), subject(&it.scope))).collect();
         shown.sort_by(|a, b| a.0.cmp(&b.0));
         Ok(Self { shown, has_more })
     }
@@ -206,8 +205,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'
     let names = Names::read(api, &chosen).await?;
     let delegate = chosen.and_then(|id| names.agent(&id));
     // A link must not make somebody of another space look like a member with the same name.
-    let delegate = delegate.filter(|to| to.space.as_ref() == shell.space());
-    let delegate = delegate.filter(|to| to.agent_id.as_str() != reader);
+    let delegate = delegate.filter(|to| to.space.as_ref() == shell.space()).filter(|to| to.agent_id.as_str() != reader);
     let Some(to) = delegate else {
         let picker = Picker::read(api, &shell, DELEGATE, request.query).await?;
         let page = DelegatePage {

@@ -39,11 +39,9 @@ impl ShownMember {
         let id = id.replace("%3A", ":");
         // Unlike other names, this one is read from the leader: the reader may just have changed the member.
         let found = read(api, people::NAMES.target().with("ids", &id)).await?;
-        let agent = found.people.into_iter().next();
-        let agent = agent.ok_or_else(ApiError::hidden)?;
+        let agent = found.people.into_iter().next().ok_or_else(ApiError::hidden)?;
         let is_present = !agent.status.known().is_some_and(Standing::is_final);
-        let own = shell.member.as_ref();
-        let own = own.filter(|own| is_present && own.space == agent.space);
+        let own = shell.member.as_ref().filter(|own| is_present && own.space == agent.space);
         Ok(Self {
             person: Person::from(&agent),
             is_reader: shell.reader.as_deref() == Some(agent.agent_id.as_str()),
@@ -80,8 +78,7 @@ impl ShownMember {
     }
 
     fn group_address(&self, group: &Name) -> String {
-        let space = self.agent.space.as_ref().map(|space| space.name.as_str());
-        let space = space.unwrap_or(aegis_ledger::DEFAULT_SPACE);
+        let space = self.agent.space.as_ref().map(|space| space.name.as_str()).unwrap_or(aegis_ledger::DEFAULT_SPACE);
         let parameters = [("space", Some(space)), ("group", Some(group.as_str()))];
         link("/members", &parameters)
     }

@@ -51,8 +51,7 @@ impl Participants {
         let mut delegated = Vec::new();
         if proposal.state.electorate_size <= Some(LISTED_MAX) {
             let list = votes::NON_VOTERS.of(id).with("limit", LISTED_MAX);
-            let others = read_if_visible(api, list.stale()).await?.into_iter();
-            let others = others.flat_map(|it| it.non_voters);
+            let others = read_if_visible(api, list.stale()).await?.into_iter().flat_map(|it| it.non_voters);
             delegated.extend(others.filter_map(|it| it.counted_through.and(Some(it.agent_id))));
         }
         let names = Names::read(api, voted.iter().chain(&delegated)).await?;

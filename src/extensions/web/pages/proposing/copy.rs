@@ -138,8 +138,7 @@ fn copy_schedule(fields: &mut ProposalFields, document: &Document, now: Timestam
         Deadline::Policy => {}
     }
     // Old documents can have anything in the place of the settings.
-    let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
-    let settings = settings.unwrap_or_default();
+    let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST).unwrap_or_default();
     if let Some(opens) = settings.opens_at.and_then(future) {
         fields.add("start", "later");
         fields.add_time("opens", opens);

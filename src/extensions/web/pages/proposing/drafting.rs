@@ -203,8 +203,7 @@ impl<'f> Drafter<'f> {
         if named.chars().count() > CURRENCY_CHARS_MAX {
             self.refuse("currency", t!("propose-give-short-currency"));
         }
-        let budget = split_sum(self.fields.get("budget"), named);
-        let budget = budget.and_then(|(name, sum)| name.is_empty().then_some(sum));
+        let budget = split_sum(self.fields.get("budget"), named).and_then(|(name, sum)| name.is_empty().then_some(sum));
         self.draft.budget = budget.map(|budget| budget.amount);
         if budget.is_none() {
             let error = t!("propose-enter-budget-whole");

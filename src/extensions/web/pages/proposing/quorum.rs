@@ -39,10 +39,8 @@ impl Electors {
             return Ok(Some(Self(agents.filter(may_vote).count() as u64)));
         }
         let groups = fields.has("group").then(|| fields.all("group").join(","));
-        let list = people::LIST.target().with("space", shell.space_name());
-        let list = list.with("may_vote", true).with("limit", 1);
-        let list = list.with_some("group", groups);
-        let list = list.with_some("type", fields.has("people").then_some("human"));
+        let list = people::LIST.target().with("space", shell.space_name()).with("may_vote", true).with("limit", 1);
+        let list = list.with_some("group", groups).with_some("type", fields.has("people").then_some("human"));
         Ok(read_if_known(api, list).await?.map(|found| Self(found.total)))
     }
 

@@ -45,8 +45,7 @@ impl ControlGroups {
             let cached = statistic(group, "memory.stat", cached)?;
             Some(max.saturating_sub(used.saturating_sub(cached)))
         };
-        let groups = self.0.iter();
-        groups.flat_map(|group| VERSIONS.map(|files| left(group, files))).flatten().min()
+        self.0.iter().flat_map(|group| VERSIONS.map(|files| left(group, files))).flatten().min()
     }
 
     /// The tightest limit of processor time, if there is one.
@@ -97,8 +96,7 @@ fn number(group: &Path, file: &str) -> Option<u64> {
 
 fn statistic(group: &Path, file: &str, name: &str) -> Option<u64> {
     let text = fs::read_to_string(group.join(file)).ok()?;
-    let mut lines = text.lines();
-    lines.find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
+    text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
 }
 
 #[cfg(test)]

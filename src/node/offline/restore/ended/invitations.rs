@@ -23,8 +23,7 @@ pub(super) fn compare_invitations(
     found: &mut LaterChanges,
 ) -> Result<(), ArchiveError> {
     let id = &after.agent;
-    let known = query::invitations_of(before, id)?.map(|record| record.invitations);
-    let known = known.unwrap_or_default();
+    let known = query::invitations_of(before, id)?.map(|record| record.invitations).unwrap_or_default();
     if known.last().is_some_and(is_revoked) {
         return Ok(());
     }
