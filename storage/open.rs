@@ -380,10 +380,7 @@ fn check_tables(dir: &Path, db: &Db) -> Result<(), OpenError> {
 fn open_engine(folder: &LockedFolder, tuning: &Tuning, access: EngineAccess) -> Result<Db, OpenError> {
     let dir = &folder.layout.db();
     // RocksDB cannot look for holes without any file. The watermark then shows whether writes are missing.
-    let settings = match folder.survey.has_wal {
-        true => tuning.database_that_finds_holes()?,
-        false => tuning.database(),
-    };
+    let settings = if folder.survey.has_wal { tuning.database_that_finds_holes()? } else { tuning.database() };
     let names = Db::list_cf(&settings, dir)?;
     if let Some(name) = names.iter().find(|name| FamilyKind::parse(name).is_none()) {
         return Err(OpenError::UnknownColumn { name: name.clone() });

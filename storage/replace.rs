@@ -43,10 +43,7 @@ impl DataReplacement {
 
     /// Makes a folder readable again if a replacement was interrupted between its two contents.
     pub fn finish_interrupted(dir: &Path) -> io::Result<()> {
-        match is_interrupted(dir)? {
-            true => Self::begin(dir)?.clear(),
-            false => Ok(()),
-        }
+        if is_interrupted(dir)? { Self::begin(dir)?.clear() } else { Ok(()) }
     }
 
     /// The empty folder for the new content.

@@ -210,9 +210,10 @@ impl Tuning {
     fn blocks(&self, family: Option<Family>) -> BlockBasedOptions {
         let mut blocks = BlockBasedOptions::default();
         blocks.set_block_cache(&self.cache);
-        blocks.set_block_size(match family.is_some_and(Family::is_read_in_order) {
-            true => LARGE_BLOCK_BYTES,
-            false => BLOCK_BYTES,
+        blocks.set_block_size(if family.is_some_and(Family::is_read_in_order) {
+            LARGE_BLOCK_BYTES
+        } else {
+            BLOCK_BYTES
         });
         blocks.set_checksum_type(ChecksumType::XXH3);
         // With this setting, the limit of the cache includes indexes and filters, so memory does not grow with the

@@ -404,9 +404,10 @@ impl BundleTerms {
             counting: document.counting_in(tally_version),
             safeguards: None,
         };
-        match is_safeguarded_tally_version(self.tally_version) {
-            true => FrozenTerms { safeguards: Safeguards::of(document, &frozen), ..frozen },
-            false => frozen,
+        if is_safeguarded_tally_version(self.tally_version) {
+            FrozenTerms { safeguards: Safeguards::of(document, &frozen), ..frozen }
+        } else {
+            frozen
         }
     }
 }

@@ -228,14 +228,15 @@ impl Problem {
     }
 
     pub(crate) fn level_too_low(needed: Level, level: Level) -> Self {
-        let detail = match !Level::OFFERED.reaches(needed) {
-            true => format!(
+        let detail = if !Level::OFFERED.reaches(needed) {
+            format!(
                 "this needs level {needed}, which is in preparation. Only test clusters that are configured for it have it"
-            ),
-            false => format!(
+            )
+        } else {
+            format!(
                 "this needs level {needed}, but the cluster is at level {level}, so some nodes may have a version that \
-                 cannot read this. Upgrade all nodes, then run `aegis cluster level raise`"
-            ),
+             cannot read this. Upgrade all nodes, then run `aegis cluster level raise`"
+            )
         };
         Self::new(ProblemCode::LevelTooLow, detail)
     }

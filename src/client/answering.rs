@@ -97,10 +97,7 @@ fn as_signed(mut approval: ApprovalDetails, id: &str, document: &NodeAnswer) -> 
     approval.signer = text.metadata.as_ref().and_then(signer_in);
     let needed = Document::read(&String::from_utf8_lossy(&document.body)).ok().and_then(|it| it.approvals_needed());
     let is_same = approval.approval_id.to_string() == id && needed.is_none_or(|(need, _)| need == approval.need);
-    match is_same && text.is_shown_by(&approval) {
-        true => Ok(approval),
-        false => Err(ClientError::OtherApproval),
-    }
+    if is_same && text.is_shown_by(&approval) { Ok(approval) } else { Err(ClientError::OtherApproval) }
 }
 
 /// Finds out why an approval was not given.

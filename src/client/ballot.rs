@@ -121,10 +121,9 @@ impl CheckedBallotForm {
     /// Returns a reason in the form in which it is signed.
     #[must_use]
     pub fn reason(&self, reason: Option<&str>) -> Option<String> {
-        reason.map(|reason| match self.salts_reasons {
-            true => salted(reason, Uuid::new_v4().into_bytes()),
-            false => reason.to_owned(),
-        })
+        reason.map(
+            |reason| if self.salts_reasons { salted(reason, Uuid::new_v4().into_bytes()) } else { reason.to_owned() },
+        )
     }
 
     /// Checks that the ballot form belongs to this proposal, text and terms.

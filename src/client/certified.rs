@@ -25,9 +25,10 @@ impl CommitteeSource {
         let committee = self.committee(client, unverified.epoch()).await?;
         let verified = unverified.verify(&committee).map_err(|error| TrustError::Forged(error.to_string()))?;
         let statement = Statement::parse(verified.statement()).map_err(|_| forged())?;
-        match (statement.cluster, statement.proposal) == (self.cluster_id(client).await?, proposal) {
-            true => Ok(statement),
-            false => Err(forged().into()),
+        if (statement.cluster, statement.proposal) == (self.cluster_id(client).await?, proposal) {
+            Ok(statement)
+        } else {
+            Err(forged().into())
         }
     }
 }

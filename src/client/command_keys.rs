@@ -70,12 +70,11 @@ impl CommandKeys {
     pub async fn key_for(&self, client: &Client, command: &Ordered) -> Result<CommandKey, ClientError> {
         let agent = home::agent_if_any(client, self.agent.as_ref()).await?;
         let rules = client.signing_rules().await?;
-        let signer = match rules.has_committee {
-            true => {
-                let signer = self.signer(agent.as_ref()).or_else(|| self.default_registrar(command));
-                Some(signer.ok_or_else(|| unsigned(command))?)
-            }
-            false => self.signer_without_committee(rules, agent, command)?,
+        let signer = if rules.has_committee {
+            let signer = self.signer(agent.as_ref()).or_else(|| self.default_registrar(command));
+            Some(signer.ok_or_else(|| unsigned(command))?)
+        } else {
+            self.signer_without_committee(rules, agent, command)?
         };
         let signer = signer.map(|(by, file)| secret::read_key(&file).map(|key| (by, key))).transpose()?;
         Ok(CommandKey { rules, signer })

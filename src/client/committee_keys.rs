@@ -25,10 +25,7 @@ pub async fn committee_changes(client: &Client) -> Result<Vec<String>, ClientErr
     for epoch in 1..=client.committee().await?.epoch {
         found.extend(client.committee_of_epoch(epoch).await?.value.certificate);
     }
-    match found.is_empty() {
-        true => changes_among_proposals(client).await,
-        false => Ok(found),
-    }
+    if found.is_empty() { changes_among_proposals(client).await } else { Ok(found) }
 }
 
 /// Finds the same certificates on nodes of version 0.3 and older, which do not send them with the committee.

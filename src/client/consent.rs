@@ -110,11 +110,10 @@ impl Client {
     pub async fn checked_proposal(&self, id: &str) -> Result<(Answer<Proposal>, NodeAnswer), ClientError> {
         let (proposal, document) = futures::try_join!(self.proposal(id), self.document(id))?;
         let is_same = proposal.proposal_id.to_string() == id && proposal.is_of(&document.body);
-        match is_same && has_digest(&document, Some(proposal.digest)) {
-            true => Ok((proposal, document)),
-            false => {
-                Err(TrustError::Forged(format!("the node describes {id} otherwise than its document does")).into())
-            }
+        if is_same && has_digest(&document, Some(proposal.digest)) {
+            Ok((proposal, document))
+        } else {
+            Err(TrustError::Forged(format!("the node describes {id} otherwise than its document does")).into())
         }
     }
 }

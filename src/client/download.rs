@@ -95,10 +95,7 @@ impl Download {
             .and_then(|()| written.sync_all())
             .map_err(|error| self.unwritten(error))?;
         let file = self.file;
-        let moved = match self.replaces {
-            true => self.partial.persist(&file),
-            false => self.partial.persist_noclobber(&file),
-        };
+        let moved = if self.replaces { self.partial.persist(&file) } else { self.partial.persist_noclobber(&file) };
         moved.map_err(|error| {
             if error.error.kind() == io::ErrorKind::AlreadyExists {
                 exists(&file)

@@ -31,9 +31,10 @@ pub(crate) fn certificate_of(
     };
     let body = body.ok_or("the certificate of the joint key is missing")?;
     let certificate = body.certificate().ok_or("a signature under the joint key is malformed")?;
-    match certificate.record.key() == key {
-        true => Ok(Some(certificate)),
-        false => Err("the terms name another joint key than its certificate"),
+    if certificate.record.key() == key {
+        Ok(Some(certificate))
+    } else {
+        Err("the terms name another joint key than its certificate")
     }
 }
 

@@ -113,10 +113,7 @@ impl Client {
 
 pub(crate) fn canonical(document: &str) -> Result<String, ClientError> {
     let document = canonicalize(document, DOCUMENT_DEPTH_MAX).map_err(ClientError::Document)?;
-    match document.starts_with('{') {
-        true => Ok(document),
-        false => Err(ClientError::NotAnObject),
-    }
+    if document.starts_with('{') { Ok(document) } else { Err(ClientError::NotAnObject) }
 }
 
 fn signed(cluster_id: Digest, document: &str, author: Signer<'_>) -> Result<Box<RawValue>, ClientError> {

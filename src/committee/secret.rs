@@ -137,9 +137,10 @@ impl SecretVoting {
                 self.carry_out(task).await?;
             }
             self.sign().await?;
-            match self.signing.has_work() {
-                true => drop(timeout(RETRY_AFTER, self.inbox.new_seat_tasks()).await),
-                false => self.inbox.new_seat_tasks().await,
+            if self.signing.has_work() {
+                drop(timeout(RETRY_AFTER, self.inbox.new_seat_tasks()).await)
+            } else {
+                self.inbox.new_seat_tasks().await
             }
         }
     }

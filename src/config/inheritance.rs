@@ -205,10 +205,7 @@ pub struct LeftSetting {
 impl Inheritance {
     /// Adds the reports of one source. The first source that has any decides.
     pub fn add(&mut self, reports: Vec<SettingsReport>) {
-        match self.deciding.is_empty() {
-            true => self.deciding = reports,
-            false => self.others.extend(reports),
-        }
+        if self.deciding.is_empty() { self.deciding = reports } else { self.others.extend(reports) }
     }
 
     pub fn deciding(&self) -> &[SettingsReport] {
@@ -231,10 +228,7 @@ impl Inheritance {
         for (key, default) in blank().values() {
             let value = match (scope(&key), own) {
                 (Some(Scope::Protection(strict)), _) => {
-                    let value = match self.has(&key, &strict) {
-                        true => Some(&strict),
-                        false => self.majority(&key),
-                    };
+                    let value = if self.has(&key, &strict) { Some(&strict) } else { self.majority(&key) };
                     let value = value.filter(|value| is_valid(&[(key.clone(), (*value).clone())].into()));
                     chosen.insert(key, value.cloned().unwrap_or(default));
                     continue;

@@ -270,10 +270,7 @@ impl<'a> Jws<'a> {
 
     fn check_kid(&self, key: &PublicKey) -> Result<(), JwsError> {
         let (found, expected) = (self.kid, key.kid());
-        match found == expected {
-            true => Ok(()),
-            false => Err(JwsError::OtherKey { found, expected }),
-        }
+        if found == expected { Ok(()) } else { Err(JwsError::OtherKey { found, expected }) }
     }
 }
 

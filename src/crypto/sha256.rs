@@ -14,10 +14,7 @@ pub(crate) enum Sha256 {
 
 impl Sha256 {
     pub(crate) fn new() -> Self {
-        match lacks_sha_instructions() {
-            true => Self::AwsLc(Context::new(&SHA256)),
-            false => Self::Sha2(sha2::Sha256::new()),
-        }
+        if lacks_sha_instructions() { Self::AwsLc(Context::new(&SHA256)) } else { Self::Sha2(sha2::Sha256::new()) }
     }
 
     pub(crate) fn chain(mut self, bytes: &[u8]) -> Self {

@@ -38,10 +38,7 @@ impl FileBudget {
         self.tables = self.tables.min((limit / 4).try_into().unwrap_or(u16::MAX));
         let for_clients = limit.saturating_sub(RESERVE_MAX.min(limit / 2 + IDLE_FILES));
         while self.client_sockets() > for_clients && self.connections.max(self.subscribers) > 1 {
-            match self.connections > self.subscribers {
-                true => self.connections -= 1,
-                false => self.subscribers -= 1,
-            }
+            if self.connections > self.subscribers { self.connections -= 1 } else { self.subscribers -= 1 }
         }
         self
     }

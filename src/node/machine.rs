@@ -298,10 +298,7 @@ impl Machine for LedgerMachine {
     /// number of agents, unless votes end before it.
     fn is_brief(&self, entry: &aegis_raft::CommittedEntry) -> bool {
         self.ledger.as_ref().is_some_and(|ledger| {
-            let bytes_max = match ledger.has_secret_vote() {
-                true => PLAIN_BALLOT_BYTES_MAX,
-                false => BRIEF_BYTES_MAX,
-            };
+            let bytes_max = if ledger.has_secret_vote() { PLAIN_BALLOT_BYTES_MAX } else { BRIEF_BYTES_MAX };
             entry.payload.len() <= bytes_max
                 && ledger.core().agents <= BRIEF_AGENTS_MAX
                 && !ledger.has_slow_count()

@@ -168,9 +168,10 @@ impl SeatKeeper {
         self.replica.admission.expect_committee();
         let observer = |number| self.setup.observers.committee(is_trial.then_some(number));
         let links = Vec::from_iter(validators.inboxes().zip((1..).map(observer)));
-        let networks = match is_trial {
-            true => InProcess::of(links.clone()).into_iter().map(Network::Process).collect(),
-            false => vec![Network::Nodes(self.replica.peers.clone())],
+        let networks = if is_trial {
+            InProcess::of(links.clone()).into_iter().map(Network::Process).collect()
+        } else {
+            vec![Network::Nodes(self.replica.peers.clone())]
         };
         for ((key, (inbox, observer)), network) in keys.into_iter().zip(links).zip(networks) {
             let seat = CommitteeSeat::start(self.seat(key, network, observer), inbox);

@@ -58,12 +58,7 @@ impl LogPurger {
             {
                 return;
             }
-            let retry = async {
-                match end < old_end {
-                    true => sleep(RETRY).await,
-                    false => pending().await,
-                }
-            };
+            let retry = async { if end < old_end { sleep(RETRY).await } else { pending().await } };
             tokio::select! {
                 () = retry => {}
                 newer = snapshots.wait_until(|now| *now != snapshot) => if newer.is_err() { return },

@@ -183,10 +183,8 @@ impl Leaderless {
     /// Replaces the member states from Raft, which are out of date because the last leader reported them.
     pub(crate) fn correct(&self, members: &mut [RaftMember]) {
         for member in members {
-            member.state = match self.silent.contains(&member.id) {
-                true => RaftMemberState::Silent,
-                false => RaftMemberState::Unknown,
-            };
+            member.state =
+                if self.silent.contains(&member.id) { RaftMemberState::Silent } else { RaftMemberState::Unknown };
         }
     }
 

@@ -58,8 +58,5 @@ fn ballot_of<'b>(
     let is_same = (ballot.cluster_id, ballot.digest) == (claims.aud, claims.digest)
         && (ballot.proposal.to_string(), ballot.round) == (claims.proposal, claims.round)
         && (&ballot.said, ballot.justification) == (&claims.said, claims.justification_sha256);
-    match is_same {
-        true => Ok((ballot, expected.report)),
-        false => Err(BodyFault::OtherBallot(ballot.voter.clone())),
-    }
+    if is_same { Ok((ballot, expected.report)) } else { Err(BodyFault::OtherBallot(ballot.voter.clone())) }
 }

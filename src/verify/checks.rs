@@ -137,10 +137,7 @@ impl<'r> Checks<'r> {
     /// Checks that a text has the certified digest.
     pub(crate) fn digest(&mut self, what: &'static str, text: &str, certified: Digest) -> Result<(), VerifyError> {
         let found = Digest::of(text);
-        let is_named = match found == certified {
-            true => Ok(()),
-            false => Err(CheckFault::OtherText { what, found, certified }),
-        };
+        let is_named = if found == certified { Ok(()) } else { Err(CheckFault::OtherText { what, found, certified }) };
         self.check(what, is_named, |()| format!("its digest is {certified}"))
     }
 

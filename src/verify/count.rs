@@ -123,11 +123,12 @@ impl Recounting<'_> {
     fn check_departures(&self, checks: &mut Checks<'_>, recounted: &Recounted) -> Result<(), VerifyError> {
         let (count, is_certified) = (self.head.departures.len(), recounted.result().has_departures());
         same("presence of departures", count > 0, is_certified).map_err(|fault| checks.fails("departures", fault))?;
-        match is_certified {
-            true => checks.lacks(format_args!(
+        if is_certified {
+            checks.lacks(format_args!(
                 "departures: only the committee vouches for when {count} of the electors lost the right to vote"
-            )),
-            false => Ok(()),
+            ))
+        } else {
+            Ok(())
         }
     }
 

@@ -55,10 +55,7 @@ impl Remark {
         if self.voters.contains(voter) {
             return;
         }
-        match self.voters.len() < NAMED_MAX {
-            true => self.voters.push(voter.clone()),
-            false => self.has_more_voters = true,
-        }
+        if self.voters.len() < NAMED_MAX { self.voters.push(voter.clone()) } else { self.has_more_voters = true }
     }
 
     fn report(&self, checks: &mut Checks<'_>, which: &str) -> Result<(), VerifyError> {

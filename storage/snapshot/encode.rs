@@ -109,9 +109,10 @@ impl<W: Write> Encoder<W> {
         if self.raw.is_empty() {
             return Ok(());
         }
-        let (kind, compressed) = match self.uses_zstd {
-            true => (FrameKind::ZstdChunk, zstd::bulk::compress(&self.raw, ZSTD_LEVEL)?),
-            false => (FrameKind::Lz4Chunk, lz4_flex::block::compress(&self.raw)),
+        let (kind, compressed) = if self.uses_zstd {
+            (FrameKind::ZstdChunk, zstd::bulk::compress(&self.raw, ZSTD_LEVEL)?)
+        } else {
+            (FrameKind::Lz4Chunk, lz4_flex::block::compress(&self.raw))
         };
         let raw_len = length(self.raw.len(), CHUNK_BYTES_MAX);
         self.sink.frame(kind, raw_len, &compressed)?;

@@ -40,9 +40,10 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
     const CARRY_OUT: Handler = |call| Box::pin(carry_out(call));
     Act::ALL.iter().map(|act| {
         let (method, path) = method_and_path(act);
-        let body = match body_arguments(act).any(|argument| !argument.is_optional) {
-            true => BodyRule::Json(BODY_BYTES_MAX),
-            false => BodyRule::OptionalJson(BODY_BYTES_MAX),
+        let body = if body_arguments(act).any(|argument| !argument.is_optional) {
+            BodyRule::Json(BODY_BYTES_MAX)
+        } else {
+            BodyRule::OptionalJson(BODY_BYTES_MAX)
         };
         Route { method, ..post(ApiPath::<Raw>::new(path), body, CARRY_OUT) }
     })

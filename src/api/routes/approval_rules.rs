@@ -97,9 +97,10 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 /// Fails if nobody has this id. Otherwise a typo would produce a request that asks the wrong agents.
 fn check_requester(archive: &dyn Archive, requester: &AgentId) -> Result<(), Problem> {
     let is_administrator = requester.as_str() == Principal::Administrator.to_string();
-    match is_administrator || query::agent(archive, requester)?.is_some() {
-        true => Ok(()),
-        false => Err(Refusal::unknown_agent(requester).into()),
+    if is_administrator || query::agent(archive, requester)?.is_some() {
+        Ok(())
+    } else {
+        Err(Refusal::unknown_agent(requester).into())
     }
 }
 

@@ -56,9 +56,10 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let read = move |archive: &dyn Archive| {
         let found = query::audit(archive, first, page.limit)?;
         let body = |entry: AuditEntry| {
-            Ok(match !sees_all && query::is_withheld(archive, entry.seq)? {
-                true => AuditLogEntry::withheld(entry),
-                false => entry.into(),
+            Ok(if !sees_all && query::is_withheld(archive, entry.seq)? {
+                AuditLogEntry::withheld(entry)
+            } else {
+                entry.into()
             })
         };
         let entries = found.items.into_iter().map(body);

@@ -117,10 +117,7 @@ pub(super) fn begin(
             }
             None => None,
         },
-        author: match author_signature {
-            true => author(archive, &record)?,
-            false => None,
-        },
+        author: if author_signature { author(archive, &record)? } else { None },
         omitted,
         committee_changes: Vec::new(),
         electorate: Vec::new(),
@@ -231,9 +228,10 @@ fn pieces(
 
 async fn view_from(service: &Service, index: LogIndex) -> Result<LedgerView, Problem> {
     let view = service.backend.view(Consistency::Stale).await?;
-    match view.index < index {
-        true => Err(Problem::internal("this node's state is older than at the beginning of the bundle")),
-        false => Ok(view),
+    if view.index < index {
+        Err(Problem::internal("this node's state is older than at the beginning of the bundle"))
+    } else {
+        Ok(view)
     }
 }
 
@@ -445,10 +443,7 @@ impl Arrays {
             if piece.is_full() {
                 return Ok(after);
             }
-            let justification = match self.justifications {
-                true => query::signed_reason(archive, vote, &record)?,
-                false => None,
-            };
+            let justification = if self.justifications { query::signed_reason(archive, vote, &record)? } else { None };
             let (_, key) = signer(archive, &record.jws)?;
             piece.push(&BundleBallot { jws: record.jws, key, justification });
             after = Some(vote.number);

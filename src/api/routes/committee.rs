@@ -83,10 +83,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         None => None,
     };
     let standing = backend.seat();
-    let seated = match is_newest {
-        true => backend.seats_by_node(),
-        false => Vec::new(),
-    };
+    let seated = if is_newest { backend.seats_by_node() } else { Vec::new() };
     let mut seats_max = record.seats.len();
     for earlier in 0..record.epoch {
         seats_max = seats_max.max(query::committee(archive, genesis, earlier)?.map_or(0, |it| it.seats.len()));

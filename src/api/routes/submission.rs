@@ -75,10 +75,7 @@ fn document_of(request: &ProposalRequest<'_>, body: &[u8], fixed: &[(&'static st
     let mut members: BTreeMap<Cow<'_, str>, &RawValue> = parse_json(body)?;
     members.remove("signature");
     let is_secret = members.remove("secret").is_some_and(|value| value.get() == "true");
-    let metadata = match is_secret {
-        true => Some(secret_metadata(members.get("metadata").copied())?),
-        false => None,
-    };
+    let metadata = if is_secret { Some(secret_metadata(members.get("metadata").copied())?) } else { None };
     if let Some(metadata) = &metadata {
         members.insert("metadata".into(), metadata);
     }

@@ -332,12 +332,13 @@ fn verifiable_entry(archive: &dyn Archive, (vote, record): (VoteId, BallotRecord
 
 fn entry(archive: &dyn Archive, (vote, record): (VoteId, BallotRecord)) -> Result<VoteEntry, ArchiveError> {
     let justification = query::reason(archive, vote, &record)?;
-    let ballot = match record.is_hidden() {
-        true => None,
-        false => Some(
+    let ballot = if record.is_hidden() {
+        None
+    } else {
+        Some(
             CheckedBallot::parse(&record.jws)
                 .map_err(|refusal| ArchiveError { reason: format!("{vote} cannot be read: {refusal}") })?,
-        ),
+        )
     };
     let answer = ballot.map(|ballot| ballot.said);
     Ok(VoteEntry::new(vote, record, answer, justification))

@@ -28,12 +28,7 @@ pub(super) fn around(text: &str, range: Range<usize>) -> SearchPassage {
 
 fn one_line(characters: impl IntoIterator<Item = char>) -> String {
     let characters = characters.into_iter();
-    characters
-        .map(|character| match character.is_control() {
-            true => ' ',
-            false => character,
-        })
-        .collect()
+    characters.map(|character| if character.is_control() { ' ' } else { character }).collect()
 }
 
 #[cfg(test)]

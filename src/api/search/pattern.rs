@@ -62,10 +62,7 @@ impl SearchPattern {
         parts.retain(|part| !part.is_empty());
         let words = parts.iter().flat_map(|part| part.split(' '));
         let longest_word = words.max_by_key(|word| word.len()).ok_or(SearchPatternError::Empty)?.to_owned();
-        match parts.len() <= PARTS_MAX {
-            true => Ok(Self { parts, longest_word }),
-            false => Err(SearchPatternError::TooLong),
-        }
+        if parts.len() <= PARTS_MAX { Ok(Self { parts, longest_word }) } else { Err(SearchPatternError::TooLong) }
     }
 
     /// Whether a text that is folded already contains all words and phrases.
@@ -152,9 +149,10 @@ fn ascii_len(bytes: &[u8]) -> usize {
             return 16 * number + high.trailing_zeros() as usize / 8;
         }
     }
-    match tail.is_ascii() {
-        true => bytes.len(),
-        false => 16 * chunks.len() + tail.iter().take_while(|byte| byte.is_ascii()).count(),
+    if tail.is_ascii() {
+        bytes.len()
+    } else {
+        16 * chunks.len() + tail.iter().take_while(|byte| byte.is_ascii()).count()
     }
 }
 

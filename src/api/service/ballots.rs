@@ -34,9 +34,10 @@ fn verify(
     (ballot, key): (ReceivedBallot, PublicKey),
 ) -> Result<ReceivedBallot, Problem> {
     let signed = &ballot.signed;
-    let verified = match backend.needs_hints() {
-        true => signed.verify_for_others(&key),
-        false => signed.verify(&key, &Signatures::default()),
+    let verified = if backend.needs_hints() {
+        signed.verify_for_others(&key)
+    } else {
+        signed.verify(&key, &Signatures::default())
     };
     verified.map_err(bad_signature)?;
     let terms = secret_votes.get(&signed.ballot().proposal);
@@ -106,10 +107,7 @@ impl Service {
                     *item = Err(exceeded.into());
                 }
             }
-            match ballots.iter().any(Result::is_ok) {
-                true => Ok(ballots),
-                false => Err(exceeded.into()),
-            }
+            if ballots.iter().any(Result::is_ok) { Ok(ballots) } else { Err(exceeded.into()) }
         };
         self.off_thread(identity.holder(), view, sift).await
     }

@@ -46,10 +46,7 @@ impl Service {
             request: Some(request),
             command: Command::Propose { document, signature: signature.clone() },
         };
-        let refused = match is_large {
-            true => self.backend.refusal(&entry).await,
-            false => None,
-        };
+        let refused = if is_large { self.backend.refusal(&entry).await } else { None };
         match refused {
             Some(refused) if is_first => {
                 caller.identity.identify(&entry.principal);

@@ -96,10 +96,7 @@ impl AdministratorToken {
     /// Returns the holder of this token, or of an issued one.
     pub(super) fn bearer(&self, archive: &dyn Archive, token: &str) -> Result<TokenBearer, Problem> {
         check_form(token)?;
-        match self.matches(token) {
-            true => Ok(TokenBearer::ADMINISTRATOR),
-            false => bearer_of(archive, token),
-        }
+        if self.matches(token) { Ok(TokenBearer::ADMINISTRATOR) } else { bearer_of(archive, token) }
     }
 
     /// Also accepts the digest of a file with the token, to which an editor has added a line break.
@@ -276,11 +273,10 @@ impl Service {
     ) -> Result<ReadAccess, Problem> {
         let needs_token = self.token_settings.reads_need_token;
         let Some(token) = token else {
-            return match needs_token {
-                true => Err(Problem::unauthenticated(
-                    "this node only answers with a token: `Authorization: Bearer <token>`",
-                )),
-                false => Ok(ReadAccess::default()),
+            return if needs_token {
+                Err(Problem::unauthenticated("this node only answers with a token: `Authorization: Bearer <token>`"))
+            } else {
+                Ok(ReadAccess::default())
             };
         };
         let bearer = self.token_settings.administrator.bearer(&*view.archive, token)?;
@@ -389,10 +385,7 @@ fn bearer_of(archive: &dyn Archive, token: &str) -> Result<TokenBearer, Problem>
     let agent = query::agent(archive, &agent)?
         .filter(|agent| !agent.standing.is_final())
         .ok_or_else(|| Problem::unauthenticated("the token's agent was removed"))?;
-    let role = match agent.is_operator {
-        true => TokenRole::Operator,
-        false => TokenRole::Reader,
-    };
+    let role = if agent.is_operator { TokenRole::Operator } else { TokenRole::Reader };
     Ok(TokenBearer::Principal(Principal::Agent(agent.id), role))
 }
 

@@ -158,9 +158,10 @@ impl RuleInWords {
             base => panic!("{base}"),
         };
         let has_share = self.share.holds(favour, favour + against + others * vote);
-        let wins = match favour > against {
-            true => has_share || self.lead_wins_from.is_some_and(|first| round >= first),
-            false => has_share && !self.needs_lead,
+        let wins = if favour > against {
+            has_share || self.lead_wins_from.is_some_and(|first| round >= first)
+        } else {
+            has_share && !self.needs_lead
         };
         wins && self.has_quorum(heads) && (!self.needs_trusted || heads.favour >= 3)
     }

@@ -50,9 +50,10 @@ impl ModelTest {
             self.asked += 1;
         }
         let (missed, all) = (self.missed, SUSPICIOUS.len());
-        match 2 * missed <= all {
-            true => Ok(()),
-            false => Err(ModelUnavailable::Unfit(format!("it missed {missed} of {all} suspicious sample reasons"))),
+        if 2 * missed <= all {
+            Ok(())
+        } else {
+            Err(ModelUnavailable::Unfit(format!("it missed {missed} of {all} suspicious sample reasons")))
         }
     }
 }

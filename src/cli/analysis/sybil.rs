@@ -130,10 +130,7 @@ fn render_groups(found: &NewcomerGroups) -> String {
 fn render_group(group: &NewcomerGroup, analysed: u64) -> String {
     let NewcomerGroup { agents, disputed, newcomers, others, others_alike, .. } = group;
     let [from, until] = [group.joined_from, group.joined_until].map(|it| local(it.timestamp()));
-    let joined = match from == until {
-        true => from,
-        false => format!("{from} to {until}"),
-    };
+    let joined = if from == until { from } else { format!("{from} to {until}") };
     let mut named = Vec::from_iter(agents.iter().take(NAMED).map(AgentId::as_str)).join(",");
     if agents.len() > NAMED {
         named.push_str(" and more, which `-o json` lists");
@@ -175,10 +172,7 @@ fn render_influence(influence: &Influence, analysed: u64) -> String {
 
 fn result(counted: &CountedOutcome) -> String {
     let chosen = Vec::from_iter(counted.chosen.iter().map(|id| id.as_str()));
-    match chosen.is_empty() {
-        true => plain(&counted.outcome.to_string()),
-        false => chosen.join(","),
-    }
+    if chosen.is_empty() { plain(&counted.outcome.to_string()) } else { chosen.join(",") }
 }
 
 fn next_step<'d>(decisions: impl Iterator<Item = &'d TippedDecision> + Clone) -> Option<String> {

@@ -153,16 +153,17 @@ async fn prove_growth(
 }
 
 fn readable(entry: AuditLogEntry) -> Result<AuditLogEntry, Failure> {
-    match entry.is_withheld() {
-        false => Ok(entry),
-        true => Err(Failure::say(
+    if !entry.is_withheld() {
+        Ok(entry)
+    } else {
+        Err(Failure::say(
             Exit::Negative,
             format_args!(
                 "entry {} cannot be verified, since the node withholds it as part of a private or deleted space\n\
-                 use the administrator's token",
+             use the administrator's token",
                 entry.seq
             ),
-        )),
+        ))
     }
 }
 

@@ -129,10 +129,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
         return forget(&mut context.console, dir, *proposal, *incarnation);
     }
     let signals = StopSignals::new()?;
-    let listener = match args.once {
-        true => None,
-        false => Some(listen(&mut context.console, args.listen).await?),
-    };
+    let listener = if args.once { None } else { Some(listen(&mut context.console, args.listen).await?) };
     let gossip = GossipSettings {
         peers: args.peer.clone(),
         public_url: args.public_url.clone(),

@@ -30,13 +30,14 @@ pub(super) fn with_policies(text: String) -> Result<String, Failure> {
     }
     let mut content: Members = serde_json::from_str(content.get()).unwrap_or_default();
     let mut is_changed = false;
-    let mut cleaned = |policy: &RawValue| match policy_file::is_printed(policy.get()) {
-        true => {
+    let mut cleaned = |policy: &RawValue| {
+        if policy_file::is_printed(policy.get()) {
             is_changed = true;
             let parsed = policy_file::parse(policy.get());
             parsed.map(|policy| raw(&policy)).map_err(|error| text_file::json_fault("the policy", policy.get(), &error))
+        } else {
+            Ok(policy.to_owned())
         }
-        false => Ok(policy.to_owned()),
     };
     if let Some(policy) = content.get_mut("policy") {
         *policy = cleaned(policy)?;

@@ -315,10 +315,7 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
         let sides = [heads.r#for, heads.against, heads.abstain];
         // Ballots that mark options, and those that were not decrypted, take no side.
         let has_sides = round.votes.total == 0 || sides != [0; 3];
-        let [favour, against, abstain] = sides.map(|votes| match has_sides {
-            true => votes.to_string(),
-            false => "-".to_owned(),
-        });
+        let [favour, against, abstain] = sides.map(|votes| if has_sides { votes.to_string() } else { "-".to_owned() });
         table.row(&[
             &round.round,
             &round.outcome,
@@ -350,10 +347,8 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
         };
         let sides = [votes.heads.r#for, votes.heads.against, votes.heads.abstain];
         let is_encrypted = proposal.state.secret && proposal.status == Status::NoQuorum;
-        let [favour, against, abstain] = sides.map(|votes| match proposal.state.hidden || is_encrypted {
-            true => "-".to_owned(),
-            false => votes.to_string(),
-        });
+        let [favour, against, abstain] =
+            sides.map(|votes| if proposal.state.hidden || is_encrypted { "-".to_owned() } else { votes.to_string() });
         let voted = format!(
             "{} {}/{}",
             bar(votes.total, proposal.state.electorate_size.unwrap_or(0), BAR_CHARS),

@@ -72,9 +72,10 @@ pub(crate) struct Author {
 impl Author {
     /// For commands that accept an agent without a key as long as they propose nothing.
     pub(crate) fn of(agent: Option<AgentId>, key: Option<PathBuf>) -> Result<Self, Failure> {
-        match agent.is_some() == key.is_some() {
-            true => Ok(Self { agent, key }),
-            false => Err(Failure::say(Exit::Usage, "to sign as an agent, give both --agent and --key")),
+        if agent.is_some() == key.is_some() {
+            Ok(Self { agent, key })
+        } else {
+            Err(Failure::say(Exit::Usage, "to sign as an agent, give both --agent and --key"))
         }
     }
 
@@ -319,10 +320,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
 /// Checks a document like the ledger does. An error names the position in `text`, which the author has written. White
 /// space does not count towards the length.
 fn check(text: &str, document: &str) -> Result<(), Refusal> {
-    let text = match text.len() > DOCUMENT_BYTES_MAX {
-        true => document,
-        false => text,
-    };
+    let text = if text.len() > DOCUMENT_BYTES_MAX { document } else { text };
     Document::read(text).map(drop)
 }
 
@@ -393,10 +391,7 @@ fn listed_electors(text: &str) -> impl Iterator<Item = &str> {
 }
 
 fn parse_electorate(text: &str) -> Result<Value, Failure> {
-    match is_json(text) {
-        true => json_flag("electorate", text),
-        false => Ok(listed_electors(text).collect()),
-    }
+    if is_json(text) { json_flag("electorate", text) } else { Ok(listed_electors(text).collect()) }
 }
 
 fn json_flag(flag: &str, text: &str) -> Result<Value, Failure> {

@@ -126,10 +126,7 @@ fn text_of(content: &Value) -> String {
 }
 
 fn or_nothing(words: String) -> String {
-    match words.is_empty() {
-        true => "nothing".to_owned(),
-        false => words,
-    }
+    if words.is_empty() { "nothing".to_owned() } else { words }
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -139,10 +139,7 @@ impl<'a> Context<'a> {
             self.authority()?.as_deref(),
             Duration::from_secs(self.global.timeout),
         )?;
-        let client = match self.global.stale {
-            true => client.reading_stale(),
-            false => client.comparing_incarnations(),
-        };
+        let client = if self.global.stale { client.reading_stale() } else { client.comparing_incarnations() };
         Ok(match &self.global.space {
             Some(space) => client.in_space(space),
             None => client,

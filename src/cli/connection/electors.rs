@@ -84,17 +84,13 @@ pub(crate) async fn confirm_departure(console: &mut Console, client: &Client, ag
     let doubt =
         format!("{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum");
     // Earlier versions did not ask about votes in which the agent has a delegate.
-    let goes_on = match is_needed {
-        true => console.goes_on(&doubt)?,
-        false => {
-            console.note(doubt);
-            console.confirm_if_typed("Continue?")?
-        }
+    let goes_on = if is_needed {
+        console.goes_on(&doubt)?
+    } else {
+        console.note(doubt);
+        console.confirm_if_typed("Continue?")?
     };
-    match goes_on {
-        true => Ok(()),
-        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was changed")),
-    }
+    if goes_on { Ok(()) } else { Err(Failure::say(Exit::Failed, "not confirmed; nothing was changed")) }
 }
 
 /// Returns a line for each open vote in which the agent has not voted, and whether it lacks a delegate in one.

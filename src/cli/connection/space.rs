@@ -56,15 +56,12 @@ impl ChangedSpace<'_> {
             }
             Self::Cluster => ("the whole cluster".to_owned(), "if you want that, leave out --space".to_owned()),
         };
-        match context.global.typed.contains(&GlobalOption::Space) {
-            true => {
-                let what = format!("--space names {named}, but this command applies to {what}; nothing was signed");
-                Err(Failure::say(Exit::Usage, what).advise(remedy))
-            }
-            false => {
-                context.console.warn(format_args!("AEGIS_SPACE names {named}, but this command applies to {what}"));
-                Ok(())
-            }
+        if context.global.typed.contains(&GlobalOption::Space) {
+            let what = format!("--space names {named}, but this command applies to {what}; nothing was signed");
+            Err(Failure::say(Exit::Usage, what).advise(remedy))
+        } else {
+            context.console.warn(format_args!("AEGIS_SPACE names {named}, but this command applies to {what}"));
+            Ok(())
         }
     }
 }

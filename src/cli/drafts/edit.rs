@@ -115,10 +115,7 @@ async fn send(
         return show::added(context, &saved);
     }
     let edited = drafts.edit(id, request).await?;
-    let merged = match edited.changes == Default::default() {
-        true => "",
-        false => " It was merged with the edits of others.",
-    };
+    let merged = if edited.changes == Default::default() { "" } else { " It was merged with the edits of others." };
     let saved = show::saved(edited.copies);
     context.console.show_answer(&edited.raw, format_args!("{saved}{merged}"))
 }

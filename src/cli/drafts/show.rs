@@ -56,9 +56,12 @@ fn texts(title: &str, text: &str, options: &str) -> String {
 }
 
 pub(super) fn draft(draft: &Draft) -> String {
-    let submitted = draft.submission.as_ref().map(|it| match it.has_later_edits {
-        true => format!("as {}, without some later edits below", it.proposal_id),
-        false => format!("as {}", it.proposal_id),
+    let submitted = draft.submission.as_ref().map(|it| {
+        if it.has_later_edits {
+            format!("as {}, without some later edits below", it.proposal_id)
+        } else {
+            format!("as {}", it.proposal_id)
+        }
     });
     let facts = [
         ("draft", Some(draft.id.clone())),

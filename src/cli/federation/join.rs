@@ -89,9 +89,10 @@ impl FederationJoinArgs {
     /// Returns the way to the parent, as far as the options name it.
     fn access(&self, context: &Context<'_>, is_same_cluster: bool) -> Result<ParentAccess, Failure> {
         let read = |path: &Path| fs::read(path).map_err(Failure::context(path.display().to_string()));
-        let (endpoints, token_file, authority) = match is_same_cluster && self.parent_endpoint.is_empty() {
-            true => (&context.global.endpoint, context.global.token_file.as_deref(), context.authority()?),
-            false => (&self.parent_endpoint, None, None),
+        let (endpoints, token_file, authority) = if is_same_cluster && self.parent_endpoint.is_empty() {
+            (&context.global.endpoint, context.global.token_file.as_deref(), context.authority()?)
+        } else {
+            (&self.parent_endpoint, None, None)
         };
         let authority = self.parent_ca_file.as_deref().map(read).transpose()?.or(authority);
         let token = self.parent_token_file.as_deref().or(token_file).map(secret::read).transpose();

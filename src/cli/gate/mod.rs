@@ -273,9 +273,10 @@ fn confirm_arguments(context: &mut Context<'_>, command: &[String]) -> Result<()
         "argument {first} of the command seems to contain a password, which everybody who can read the space will see. Pass it \
          in a variable with --secret-env instead"
     ));
-    match context.console.confirm_if_typed("Publish it?")? {
-        true => Ok(()),
-        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent")),
+    if context.console.confirm_if_typed("Publish it?")? {
+        Ok(())
+    } else {
+        Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent"))
     }
 }
 

@@ -37,20 +37,23 @@ type Paste<'a> = &'a dyn Fn(RemedyCommand<'_>) -> String;
 
 fn render(autopilot: &AutopilotStatus, add_standby: RemedyCommand<'_>, paste: Paste<'_>) -> String {
     let mut lines = Vec::new();
-    match autopilot.silent.is_empty() {
-        true => lines.push("All voting nodes answer.".to_owned()),
-        false => lines.extend(autopilot.silent.iter().map(|node| dead(node, autopilot, paste))),
+    if autopilot.silent.is_empty() {
+        lines.push("All voting nodes answer.".to_owned())
+    } else {
+        lines.extend(autopilot.silent.iter().map(|node| dead(node, autopilot, paste)))
     }
     let standbys: Vec<_> = autopilot.standbys.iter().map(standby).collect();
-    lines.push(match standbys.is_empty() {
-        true => format!("There is no standby. To add one: {}", paste(add_standby)),
-        false => format!("Standbys: {}", standbys.join(", ")),
+    lines.push(if standbys.is_empty() {
+        format!("There is no standby. To add one: {}", paste(add_standby))
+    } else {
+        format!("Standbys: {}", standbys.join(", "))
     });
-    lines.push(match autopilot.replaces {
-        true => format!("A voting node is replaced when it has not answered for {}.", time(autopilot.wait_s)),
-        false => "Nothing is replaced automatically, because `autopilot.replace` is not set in the leader's \
-                  configuration."
-            .to_owned(),
+    lines.push(if autopilot.replaces {
+        format!("A voting node is replaced when it has not answered for {}.", time(autopilot.wait_s))
+    } else {
+        "Nothing is replaced automatically, because `autopilot.replace` is not set in the leader's \
+          configuration."
+            .to_owned()
     });
     if !autopilot.differing.is_empty() {
         let nodes: Vec<_> = autopilot.differing.iter().map(|node| format!("node {node}")).collect();
@@ -68,14 +71,15 @@ fn dead(voter: &SilentVoter, autopilot: &AutopilotStatus, paste: Paste<'_>) -> S
                 None | Some(0) => "now".to_owned(),
                 Some(left) => format!("in {}", time(left)),
             };
-            match autopilot.replaces {
-                true => format!("Node {by} gets its vote {when}."),
-                false => format!(
+            if autopilot.replaces {
+                format!("Node {by} gets its vote {when}.")
+            } else {
+                format!(
                     "Node {by} would get its vote {when}.\n  \
-                     To replace and remove node {} yourself: {}",
+                 To replace and remove node {} yourself: {}",
                     voter.node,
                     paste(RemedyCommand::Replace { old: voter.node.0, new: Some(by.0) })
-                ),
+                )
             }
         }
         (None, Some(obstacle)) => format!("It cannot be replaced: {obstacle}."),

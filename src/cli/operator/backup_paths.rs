@@ -19,9 +19,10 @@ pub(super) fn settings_file(snapshot: &Path) -> PathBuf {
 
 /// Only the ending `.snapshot` is replaced, so `backup.1` and `backup.2` do not share a file.
 fn beside(snapshot: &Path, ending: &str) -> PathBuf {
-    match snapshot.extension().is_some_and(|it| it == SNAPSHOT) {
-        true => snapshot.with_extension(ending),
-        false => snapshot.with_added_extension(ending),
+    if snapshot.extension().is_some_and(|it| it == SNAPSHOT) {
+        snapshot.with_extension(ending)
+    } else {
+        snapshot.with_added_extension(ending)
     }
 }
 

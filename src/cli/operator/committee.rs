@@ -118,9 +118,10 @@ async fn trust(context: &mut Context<'_>, client: &Client, node: NodeNumber) -> 
     let mut silent = Vec::new();
     for member in status.members.iter().filter(|member| member.id != node) {
         let endpoint = client.endpoint_of(&member.api_address);
-        let told = match !client.has_endpoint(&endpoint) && (can_relay || member.id == status.node_id) {
-            true => relay.trust_node_on(node, member.id).await,
-            false => client.reported(&endpoint, timeout)?.trust_node(node).await,
+        let told = if !client.has_endpoint(&endpoint) && (can_relay || member.id == status.node_id) {
+            relay.trust_node_on(node, member.id).await
+        } else {
+            client.reported(&endpoint, timeout)?.trust_node(node).await
         };
         if let Err(error) = told {
             context.console.note(format_args!("node {}: {error}", member.id));
@@ -194,10 +195,7 @@ fn render(committee: &CommitteeOverview, status: &ClusterStatus) -> String {
             0 => String::new(),
             count => format!("; {count} of these lack the share of a seat"),
         };
-        let signing = match keys.has_signing_key {
-            true => ", 1 for signers",
-            false => "",
-        };
+        let signing = if keys.has_signing_key { ", 1 for signers" } else { "" };
         let (ready, in_use) = (keys.ready, keys.in_use);
         put("joint keys", &format!("{ready} ready for secret votes, {in_use} in use{signing}{lacking}"));
     }

@@ -216,9 +216,10 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         console.line(format_args!("  {path:<width$}  {what}"));
     }
     if let Some(seats) = seats(&plan) {
-        let keys = match args.seat_public_keys.is_empty() {
-            true => format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder."),
-            false => format!("On each node, move the seat's private key to {SEAT_KEY} in the node's folder."),
+        let keys = if args.seat_public_keys.is_empty() {
+            format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder.")
+        } else {
+            format!("On each node, move the seat's private key to {SEAT_KEY} in the node's folder.")
         };
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
@@ -237,9 +238,10 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
 pub(crate) fn show_start(context: &mut Context<'_>, folder: &ClusterFolder, plan: &[NodePlan], own: &OwnKeysArgs) {
     let console = &mut context.console;
     let starts = Vec::from_iter(plan.iter().filter_map(|node| start_command(folder, node)));
-    match own.through.is_some() {
-        true => console.line("\nAll nodes have their files, and those that wait start now. Start the others."),
-        false => console.line(format_args!("\nStart each node on its machine:\n  {}", starts.join("\n  "))),
+    if own.through.is_some() {
+        console.line("\nAll nodes have their files, and those that wait start now. Start the others.")
+    } else {
+        console.line(format_args!("\nStart each node on its machine:\n  {}", starts.join("\n  ")))
     }
     // Endpoints see tokens, and a witness may belong to an outsider.
     let voters = plan.iter().filter(|node| node.job == NodeJob::Voter);
@@ -294,10 +296,7 @@ impl InitArgs {
 
     /// The hosts of new nodes.
     fn hosts(&self) -> Vec<String> {
-        match self.hosts.is_empty() {
-            true => vec!["127.0.0.1".to_owned()],
-            false => self.hosts.clone(),
-        }
+        if self.hosts.is_empty() { vec!["127.0.0.1".to_owned()] } else { self.hosts.clone() }
     }
 
     /// The number of witnesses of a new cluster.

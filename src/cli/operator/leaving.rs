@@ -35,10 +35,7 @@ pub(super) async fn record_export(
 ) -> Result<(), Failure> {
     let (space, folder) = (client.in_space(&args.name), ExportFolder(&args.dir));
     let trust = export::trust(&space, args).await?;
-    let certified_from = match trust.has_committee(&space).await? {
-        true => trust.first_certified_closing(),
-        false => u64::MAX,
-    };
+    let certified_from = if trust.has_committee(&space).await? { trust.first_certified_closing() } else { u64::MAX };
     let verified = verify_silently(&mut context.console, folder, trust.genesis, &args.accept_founding)?;
     if folder.head()?.space_id != trust.space {
         return Err(Failure::say(Exit::Failed, format_args!("{} has the export of another space", args.dir.display())));
@@ -101,10 +98,7 @@ fn confirm_missing_bundles(console: &mut Console, coverage: &Coverage<'_>, added
 }
 
 fn go_on(console: &mut Console, doubt: &str) -> Result<(), Failure> {
-    match console.goes_on(doubt)? {
-        true => Ok(()),
-        false => Err(Failure::say(Exit::Failed, "nothing was changed")),
-    }
+    if console.goes_on(doubt)? { Ok(()) } else { Err(Failure::say(Exit::Failed, "nothing was changed")) }
 }
 
 pub(super) async fn ballot_retention(
@@ -149,9 +143,10 @@ impl<'f> Coverage<'f> {
     /// since those are in an earlier export.
     fn includes(&self, decision: &Decision, recorded: u64) -> bool {
         let is_bundled = self.bundled.contains_key(&round_of(decision));
-        let is_final = match decision.certified {
-            true => is_bundled || self.certified.contains(&round_of(decision)),
-            false => decision.ordinal < self.certified_from,
+        let is_final = if decision.certified {
+            is_bundled || self.certified.contains(&round_of(decision))
+        } else {
+            decision.ordinal < self.certified_from
         };
         let has = |name| self.folder.has(&of_proposal(*decision.proposal_id, name));
         // A proposal without ballots may never have had electors.

@@ -91,10 +91,7 @@ async fn serve(context: &mut Context<'_>, config: &NotifyConfig, supervision: &S
     let mut notifier = notifier.start(client, cluster, &supervision.health)?;
     supervision.mark_started();
     let (webhooks, approvers, voters) = config.receivers();
-    let members = match config.mails_members() {
-        true => ", and the members who have entered an address",
-        false => "",
-    };
+    let members = if config.mails_members() { ", and the members who have entered an address" } else { "" };
     context.console.show(
         &json!({"webhooks": webhooks, "approvers": approvers, "voters": voters}),
         format_args!("notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}{members}"),

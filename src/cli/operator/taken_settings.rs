@@ -132,9 +132,10 @@ impl TakenSettings {
             lines.push(format!("Settings taken over from {}:", self.from.join(", ")));
         }
         for (setting, nodes) in taken {
-            lines.push(match nodes.len() == self.taken.len() {
-                true => format!("  {}", plain(&setting)),
-                false => format!("  {}  (only {})", plain(&setting), nodes.join(", ")),
+            lines.push(if nodes.len() == self.taken.len() {
+                format!("  {}", plain(&setting))
+            } else {
+                format!("  {}  (only {})", plain(&setting), nodes.join(", "))
             });
         }
         for (is_of_machine, heading) in [

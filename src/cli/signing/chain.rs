@@ -169,9 +169,12 @@ impl Chain {
         let body = read_within(response, ANSWER_LEN_MAX).await.map_err(unreachable)?.unwrap_or_default();
         let answer: Value = serde_json::from_slice(&body).unwrap_or_default();
         let result = answer["result"].as_str().map(str::to_owned);
-        Ok(result.ok_or_else(|| match status.is_success() {
-            true => words(answer["error"]["message"].as_str().map_or(&body, str::as_bytes)),
-            false => refusal(status, &body),
+        Ok(result.ok_or_else(|| {
+            if status.is_success() {
+                words(answer["error"]["message"].as_str().map_or(&body, str::as_bytes))
+            } else {
+                refusal(status, &body)
+            }
         }))
     }
 }

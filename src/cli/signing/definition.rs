@@ -269,9 +269,10 @@ async fn members(client: &Client, group: &Name, author: &Author) -> Result<BTree
         can_vote && is_here && agent.groups.contains(group)
     });
     let members: BTreeSet<_> = members.map(|agent| agent.agent_id).collect();
-    match members.is_empty() {
-        true => Err(Failure::say(Exit::Usage, format_args!("--group {group}: nobody in this group can vote"))),
-        false => Ok(members),
+    if members.is_empty() {
+        Err(Failure::say(Exit::Usage, format_args!("--group {group}: nobody in this group can vote")))
+    } else {
+        Ok(members)
     }
 }
 

@@ -73,9 +73,10 @@ pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &KeyAr
              signer{definition}; name more with --endpoint"
         ));
     }
-    match report.lines.is_empty() {
-        true => context.console.deliver_json(&report.json),
-        false => context.console.deliver(&report.json, report.lines.join("\n") + "\n"),
+    if report.lines.is_empty() {
+        context.console.deliver_json(&report.json)
+    } else {
+        context.console.deliver(&report.json, report.lines.join("\n") + "\n")
     }
 }
 
@@ -147,9 +148,10 @@ async fn report(
         people: present.definition.people.clone(),
     };
     let (id, kind) = (signer_id(cluster, space, name, created_by, digest), &present.definition.kind);
-    let mut report = match kind.has_owner_keys() {
-        true => owners(client, source, name, id, timeout).await?,
-        false => key_report(name, kind, signing_key(client, source, name, (cluster, id), timeout).await?),
+    let mut report = if kind.has_owner_keys() {
+        owners(client, source, name, id, timeout).await?
+    } else {
+        key_report(name, kind, signing_key(client, source, name, (cluster, id), timeout).await?)
     };
     report.notes.insert(0, signer_subject(&words).trim_end().to_owned());
     report.defined_by = Some(present.proposal);

@@ -38,9 +38,10 @@ impl WantedOwners<'_> {
         let is_other = |owner: &&Address| !self.seats.contains(owner) && !self.former.contains(owner);
         let (others, seats) = (count(owners.iter().filter(is_other).count()), count(self.seats.len()));
         let out_of_reach = self.quorum.max(others.saturating_add(1));
-        match others >= present && (present >= self.quorum || out_of_reach > seats) {
-            true => present.max(self.quorum).min(seats),
-            false => out_of_reach,
+        if others >= present && (present >= self.quorum || out_of_reach > seats) {
+            present.max(self.quorum).min(seats)
+        } else {
+            out_of_reach
         }
     }
 }

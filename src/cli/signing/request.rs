@@ -186,9 +186,10 @@ impl RequestArgs {
         let (title, action) = match self.to {
             Some(to) if self.value.is_some() || self.data.is_some() => {
                 let (value_wei, data) = (self.value.unwrap_or(0), self.data.clone().unwrap_or_default());
-                let title = match data.is_empty() {
-                    true => format!("Pay {} ETH to {to}", ether(value_wei)),
-                    false => format!("Call {to}"),
+                let title = if data.is_empty() {
+                    format!("Pay {} ETH to {to}", ether(value_wei))
+                } else {
+                    format!("Call {to}")
                 };
                 (title, SafeAction::Call { to, value_wei, data })
             }

@@ -75,8 +75,9 @@ pub(super) async fn check_call(
     let doubts =
         Vec::from_iter(loss(call).map(|loss| loss.to_string()).into_iter().chain(chain.try_call(safe, call).await?));
     doubts.iter().for_each(|doubt| console.warn(doubt));
-    match doubts.is_empty() || console.confirm_if_typed("Ask for it anyway?")? {
-        true => Ok(()),
-        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent")),
+    if doubts.is_empty() || console.confirm_if_typed("Ask for it anyway?")? {
+        Ok(())
+    } else {
+        Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent"))
     }
 }

@@ -138,9 +138,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
 
 /// Gives one exit code to all failures after which the same command can succeed.
 fn in_doubt(failure: Failure) -> Failure {
-    match failure.exit() == Exit::Unreachable || failure.refusal() == Some("not_certified") {
-        true => failure.ending(Exit::InDoubt),
-        false => failure,
+    if failure.exit() == Exit::Unreachable || failure.refusal() == Some("not_certified") {
+        failure.ending(Exit::InDoubt)
+    } else {
+        failure
     }
 }
 

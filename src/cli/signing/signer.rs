@@ -59,9 +59,10 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
         return context.console.json_answer(&list.raw);
     }
     if list.signers.is_empty() {
-        context.console.note(match list.is_allowed {
-            true => "this space has no signers; to create one, see: aegis signer create --help",
-            false => "this cluster does not allow signers; docs/signers.md explains how to allow them",
+        context.console.note(if list.is_allowed {
+            "this space has no signers; to create one, see: aegis signer create --help"
+        } else {
+            "this cluster does not allow signers; docs/signers.md explains how to allow them"
         });
         return Ok(());
     }

@@ -109,9 +109,10 @@ async fn owners(
 
 fn removal(safe: &SafeState, module: Address) -> Result<ModuleRemoval, Failure> {
     let previous = safe.modules.iter().copied().take_while(|it| *it != module).last();
-    match safe.modules.contains(&module) {
-        true => Ok(ModuleRemoval { previous, module }),
-        false => Err(Failure::say(Exit::NotFound, format_args!("the Safe has no module {module}"))),
+    if safe.modules.contains(&module) {
+        Ok(ModuleRemoval { previous, module })
+    } else {
+        Err(Failure::say(Exit::NotFound, format_args!("the Safe has no module {module}")))
     }
 }
 

@@ -62,10 +62,7 @@ impl Console {
     }
 
     pub(crate) fn with_options(self, wants_json: bool, assumes_yes: bool) -> Self {
-        let form = match wants_json {
-            true => ResultForm::Json,
-            false => ResultForm::Text,
-        };
+        let form = if wants_json { ResultForm::Json } else { ResultForm::Text };
         Self { form, assumes_yes, ..self }
     }
 
@@ -149,10 +146,7 @@ impl Console {
 
     /// Prints a node's answer unchanged, if the user wants JSON.
     pub(crate) fn json_answer(&mut self, answer: &NodeAnswer) -> Result<(), Failure> {
-        match self.wants_json() && !answer.body.is_empty() {
-            true => self.json(&answer.read::<&RawValue>()?),
-            false => Ok(()),
-        }
+        if self.wants_json() && !answer.body.is_empty() { self.json(&answer.read::<&RawValue>()?) } else { Ok(()) }
     }
 
     /// Prints a command's only JSON document. The results of its further steps go to standard error.
@@ -164,10 +158,7 @@ impl Console {
 
     /// Prints the command's product, such as a link or a signature, as JSON or as exactly this text. Fails if it is lost.
     pub(crate) fn deliver(&mut self, value: &impl Serialize, text: impl AsRef<[u8]>) -> Result<(), Failure> {
-        match self.wants_json() {
-            true => self.deliver_json(value),
-            false => self.deliver_bytes(text),
-        }
+        if self.wants_json() { self.deliver_json(value) } else { self.deliver_bytes(text) }
     }
 
     /// Prints a product that is always JSON.
@@ -251,9 +242,10 @@ impl Console {
     /// Asks a question only if a person has typed the command, and returns true otherwise. A script that runs on a terminal
     /// must not meet a question that an earlier version did not ask. Its commands do not lead their process group.
     pub(crate) fn confirm_if_typed(&mut self, question: &str) -> Result<bool, Failure> {
-        match self.in_is_terminal && rustix::process::getpgrp() == rustix::process::getpid() {
-            true => self.confirm(question),
-            false => Ok(true),
+        if self.in_is_terminal && rustix::process::getpgrp() == rustix::process::getpid() {
+            self.confirm(question)
+        } else {
+            Ok(true)
         }
     }
 
@@ -330,10 +322,8 @@ pub(crate) struct ByteCount<'c> {
 
 impl ByteCount<'_> {
     pub(crate) fn at(&mut self, bytes: u64) {
-        let (interval, start, end) = match self.console.err.is_terminal {
-            true => (COUNT_INTERVAL, REWRITE, ""),
-            false => (COUNT_LOG_INTERVAL, "", "\n"),
-        };
+        let (interval, start, end) =
+            if self.console.err.is_terminal { (COUNT_INTERVAL, REWRITE, "") } else { (COUNT_LOG_INTERVAL, "", "\n") };
         if self.updated.elapsed() < interval {
             return;
         }

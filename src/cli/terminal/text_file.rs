@@ -19,10 +19,7 @@ pub(crate) fn read(path: &Path, bytes_max: usize) -> Result<String, Failure> {
 
 /// Names a file in a message.
 pub(crate) fn name_of(path: &Path) -> String {
-    match path == Path::new("-") {
-        true => "standard input".to_owned(),
-        false => path.display().to_string(),
-    }
+    if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() }
 }
 
 /// Reads a file like [`read`], without decoding it.

@@ -204,10 +204,11 @@ fn paragraphs(text: Option<&StyledStr>) -> Vec<String> {
     let text = text.map(ToString::to_string).unwrap_or_default();
     let paragraphs = text.split_terminator("\n\n").map(str::trim);
     paragraphs
-        .map(|paragraph| match paragraph.ends_with(['.', ':', '?']) {
-            true => escaped(paragraph),
-            false => escaped(paragraph) + ".",
-        })
+        .map(
+            |paragraph| {
+                if paragraph.ends_with(['.', ':', '?']) { escaped(paragraph) } else { escaped(paragraph) + "." }
+            },
+        )
         .collect()
 }
 

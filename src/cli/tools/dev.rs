@@ -49,10 +49,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
         .prefix("aegis-dev-")
         .tempdir()
         .map_err(Failure::context("cannot make a temporary folder"))?;
-    let ports = match args.free_ports {
-        true => free_ports()?,
-        false => fixed_ports(args.port)?,
-    };
+    let ports = if args.free_ports { free_ports()? } else { fixed_ports(args.port)? };
     let node =
         NodePlan { seating: NodeSeating::Trial, log_file: Some("aegis.log"), ..NodePlan::new(1, "127.0.0.1", ports) };
 

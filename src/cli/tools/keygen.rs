@@ -31,8 +31,5 @@ pub(crate) fn run(context: &mut Context<'_>, args: &KeygenArgs) -> Result<(), Fa
     let shown = json!({"file": args.file.to_string_lossy(), "kid": kid, "jwk": jwk});
     let jwk = serde_json::to_string(&jwk).map_err(Failure::context("cannot write the key"))?;
     let text = format!("file  {}\nkid   {kid}\njwk   {jwk}", args.file.display());
-    match args.show {
-        true => context.console.deliver(&shown, text + "\n"),
-        false => context.console.show(&shown, text),
-    }
+    if args.show { context.console.deliver(&shown, text + "\n") } else { context.console.show(&shown, text) }
 }

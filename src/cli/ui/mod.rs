@@ -293,9 +293,12 @@ impl UiServer {
     async fn act(&self, form: &str) -> Result<String, Failure> {
         let mut members: Map<String, Value> = form_urlencoded::parse(form.as_bytes())
             // An empty field stands for a member that is left out.
-            .map(|(name, value)| match value.is_empty() {
-                true => (name.into_owned(), Value::Null),
-                false => (name.into_owned(), Value::from(value.into_owned())),
+            .map(|(name, value)| {
+                if value.is_empty() {
+                    (name.into_owned(), Value::Null)
+                } else {
+                    (name.into_owned(), Value::from(value.into_owned()))
+                }
             })
             .collect();
         let name = members.remove("act");

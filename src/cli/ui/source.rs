@@ -41,12 +41,13 @@ impl VerifiedNodes {
     /// Fails if the nodes belong to another cluster than the genesis document.
     pub(super) async fn check_cluster(&self) -> Result<(), Failure> {
         let (found, expected) = (self.client.cluster_id().await?, self.trusted.genesis.cluster_id());
-        match found == expected {
-            true => Ok(()),
-            false => Err(Failure::say(
+        if found == expected {
+            Ok(())
+        } else {
+            Err(Failure::say(
                 Exit::Failed,
                 format_args!("the nodes belong to cluster {found}, but the genesis document to {expected}"),
-            )),
+            ))
         }
     }
 

@@ -155,21 +155,19 @@ fn revoked(scope: DelegationScope, standing: &[Delegation]) -> String {
     }
     let others = standing.iter().map(|delegation| format!("{} to {}", delegation.scope, delegation.to));
     let others = others.collect::<Vec<_>>().join(", ");
-    match others.is_empty() {
-        true => "you have no delegations".to_owned(),
-        false => {
-            format!("you have no delegation with the scope {scope}, only {}; name one with --scope", plain(&others))
-        }
+    if others.is_empty() {
+        "you have no delegations".to_owned()
+    } else {
+        format!("you have no delegation with the scope {scope}, only {}; name one with --scope", plain(&others))
     }
 }
 
 fn all_revoked(standing: &[Delegation]) -> String {
     let delegates: Vec<_> = standing.iter().map(|one| plain(&format!("{}: {}", one.scope, one.to))).collect();
-    match delegates.is_empty() {
-        true => "you have no delegations".to_owned(),
-        false => {
-            format!("nobody votes for you on new proposals any more (before: {}). {OPEN_VOTES}", delegates.join(", "))
-        }
+    if delegates.is_empty() {
+        "you have no delegations".to_owned()
+    } else {
+        format!("nobody votes for you on new proposals any more (before: {}). {OPEN_VOTES}", delegates.join(", "))
     }
 }
 

@@ -121,9 +121,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
 async fn with_advice(client: &Client, approval: &ApprovalDetails, described: &DescribedDocument) -> String {
     let doubts = described.doubts.iter().map(|doubt| format!("warning: {}\n", plain(doubt)));
     let text = shown_beside(approval, described.replaced.as_ref()) + &doubts.collect::<String>();
-    match approval.status == ApprovalStatus::Pending {
-        true => text + &in_columns(&client.advice_in_passing(*approval.approval_id, None).await),
-        false => text,
+    if approval.status == ApprovalStatus::Pending {
+        text + &in_columns(&client.advice_in_passing(*approval.approval_id, None).await)
+    } else {
+        text
     }
 }
 
@@ -240,8 +241,9 @@ async fn answer(context: &mut Context<'_>, client: &Client, args: &AnswerArgs, c
 fn question(approval: &ApprovalDetails) -> String {
     let approved = u64::try_from(approval.approved_by.len()).unwrap_or(u64::MAX);
     let (next, need) = (approved.saturating_add(1), approval.need);
-    match next >= need {
-        true => "Yours is the last approval that is needed. Approve?".to_owned(),
-        false => format!("Yours is approval {next} of {need}. Approve?"),
+    if next >= need {
+        "Yours is the last approval that is needed. Approve?".to_owned()
+    } else {
+        format!("Yours is approval {next} of {need}. Approve?")
     }
 }

@@ -271,9 +271,8 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
     let completes = counting.is_some_and(|counting| counting.complete);
     let threshold = counting.and_then(|it| it.threshold.as_deref()).filter(|_| text.state.requirement.is_none());
     let ties = tie_rule(text).filter(|_| text.state.outcome.is_none());
-    let budget = text.budget.map(|budget| match completes {
-        true => format!("{budget}; the shares are raised to spend what is left"),
-        false => budget.to_string(),
+    let budget = text.budget.map(|budget| {
+        if completes { format!("{budget}; the shares are raised to spend what is left") } else { budget.to_string() }
     });
     let rows = [
         ("budget", budget),

@@ -176,9 +176,8 @@ fn confidence(method: &str, args: &VoteArgs) -> (NumberText, Option<&'static str
     }
     let reason = args.reason.as_deref().unwrap_or_default();
     let chars = u64::try_from(reason.chars().count()).unwrap_or(u64::MAX);
-    let confidence = given.unwrap_or_else(|| match chars < EXTREME_CONFIDENCE_CHARS_MIN {
-        true => "0.99".parse().expect("it is a number"),
-        false => 1.into(),
+    let confidence = given.unwrap_or_else(|| {
+        if chars < EXTREME_CONFIDENCE_CHARS_MIN { "0.99".parse().expect("it is a number") } else { 1.into() }
     });
     let is_extreme = ["0", "1"].contains(&confidence.as_str());
     let doubt = if is_extreme && chars < EXTREME_CONFIDENCE_CHARS_MIN {

@@ -199,10 +199,7 @@ impl Resubmitter {
             self.held.needs_check().await;
             sleep(CHECK_INTERVAL).await;
             let report = self.recorder.leader();
-            let missing = match report.is_behind {
-                true => Vec::new(),
-                false => self.missing(report.now).await?,
-            };
+            let missing = if report.is_behind { Vec::new() } else { self.missing(report.now).await? };
             let was_submitted = |leader: &Leader| {
                 let mut missing = missing.iter();
                 missing.any(|(_, held)| held.submitted_to.is_some_and(|to| to.node == leader.node))
@@ -233,10 +230,7 @@ impl Resubmitter {
                     Some(statement) => statement.is_awaited(&view, &ledger.genesis, now)?,
                     None => query::awaits_contribution(&view, &ledger.genesis, &due.command)?,
                 };
-                match is_awaited {
-                    true => missing.push((slot, due)),
-                    false => held.forget(slot, &due.command),
-                }
+                if is_awaited { missing.push((slot, due)) } else { held.forget(slot, &due.command) }
             }
             Ok::<_, ValidatorError>((missing, query::core(&view)?.level))
         };

@@ -305,9 +305,10 @@ impl SeatView<'_> {
             return Err(CannotSign::Founded);
         }
         let disk = &self.secrets.disk;
-        match disk.accept_signer_version(verified.incarnation, &verified.definition)? {
-            true => Ok(verified),
-            false => Err(CannotSign::Outdated),
+        if disk.accept_signer_version(verified.incarnation, &verified.definition)? {
+            Ok(verified)
+        } else {
+            Err(CannotSign::Outdated)
         }
     }
 

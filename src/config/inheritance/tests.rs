@@ -54,9 +54,10 @@ fn every_changed_key_is_taken_over_or_named() {
             _ => json!(6),
         };
         let known = known(&[json!({&key: changed})]);
-        let expected = match new_node(&known, None).values()[&key] == changed {
-            true => Vec::new(),
-            false => vec![format!("{key} = {changed} on node-1")],
+        let expected = if new_node(&known, None).values()[&key] == changed {
+            Vec::new()
+        } else {
+            vec![format!("{key} = {changed} on node-1")]
         };
         assert_eq!(left_out(&known), expected);
         assert_eq!(expected.is_empty(), scope(&key) != Some(Scope::Machine), "{key}");

@@ -78,10 +78,7 @@ impl PublicKey {
         let (s, k) = (s * *ONE_EIGHTH, -k * *ONE_EIGHTH);
         let hint = EdwardsPoint::vartime_double_scalar_mul_basepoint(&k, &a, &s);
         let [hint, computed] = EdwardsPoint::compress_batch(&[hint, hint.mul_by_cofactor()]);
-        match computed == r {
-            true => Ok(SignatureHint(hint.0)),
-            false => Err(BadSignature),
-        }
+        if computed == r { Ok(SignatureHint(hint.0)) } else { Err(BadSignature) }
     }
 }
 

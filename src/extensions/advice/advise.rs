@@ -37,9 +37,10 @@ impl Adviser<'_> {
         let space = space_of(archive, no)?;
         let subject = ComparedProposal::read(archive, view.record.clone())?;
         // A proposal that was decided is compared only with earlier ones.
-        let records = match subject.status().is_active() {
-            true => newest_records(archive, space.as_ref(), self.cache)?,
-            false => records_before(archive, space.as_ref(), no)?,
+        let records = if subject.status().is_active() {
+            newest_records(archive, space.as_ref(), self.cache)?
+        } else {
+            records_before(archive, space.as_ref(), no)?
         };
         let mut advice = self.facts(&subject, &records)?;
         if let Some(frozen) = &view.record.frozen
@@ -95,9 +96,10 @@ impl Adviser<'_> {
             return Ok(ReaderPart::Unknown);
         }
         let is_elector = query::elector(self.archive, self.genesis, record.no, reader)?.is_ok();
-        match is_elector && !has_voted(self.archive, record, reader)? {
-            true => Ok(ReaderPart::Awaited),
-            false => Ok(ReaderPart::Done),
+        if is_elector && !has_voted(self.archive, record, reader)? {
+            Ok(ReaderPart::Awaited)
+        } else {
+            Ok(ReaderPart::Done)
         }
     }
 }

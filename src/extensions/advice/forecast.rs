@@ -68,10 +68,7 @@ fn leader_baseline(vote: &PastSides, checkpoint: usize, earlier: &[&PastVote]) -
     let begun = earlier.filter(|it| it.heads[checkpoint] != [0; 3]);
     let won = begun.clone().filter(|it| is_for_leading(it) == it.is_approved);
     let leader_wins = chance(won.count(), begun.count());
-    match is_for_leading(vote) {
-        true => leader_wins,
-        false => 1.0 - leader_wins,
-    }
+    if is_for_leading(vote) { leader_wins } else { 1.0 - leader_wins }
 }
 
 /// The sums of the squared errors of a model and its baseline.

@@ -81,10 +81,7 @@ impl ComparedProposal {
 
     /// Returns the action of an approval, or the content of any other proposal.
     pub(crate) fn content(&self) -> &JsonTree {
-        match self.is_approval() {
-            true => self.document.at(&["content", "action"]),
-            false => self.document.at(&["content"]),
-        }
+        if self.is_approval() { self.document.at(&["content", "action"]) } else { self.document.at(&["content"]) }
     }
 
     /// Returns the program, if this is the approval of a command.
@@ -222,10 +219,9 @@ pub(crate) fn newest_records(
     cache: &AdviceCache,
 ) -> Result<Vec<ProposalRecord>, ArchiveError> {
     let last = query::core(archive)?.proposals;
-    let (searched_to, known) = cache.with(space, |cached| match cached.searched_to <= last {
-        true => (cached.searched_to, cached.proposals.clone()),
-        // Another reader had a newer view of the tables.
-        false => (0, Vec::new()),
+    let (searched_to, known) = cache.with(space, |cached| {
+        // Another reader may have had a newer view of the tables.
+        if cached.searched_to <= last { (cached.searched_to, cached.proposals.clone()) } else { (0, Vec::new()) }
     });
     let mut records = search(archive, space, searched_to, None)?;
     for no in known.into_iter().take(PROPOSALS_MAX - records.len()) {

@@ -140,9 +140,10 @@ pub(crate) fn share_of_period(frozen: &FrozenTerms, time: LedgerTime) -> f64 {
 /// Returns the turnout that makes a quorum, given the abstentions that do not count towards it.
 pub(crate) fn quorum(frozen: &FrozenTerms, tally: &Tally) -> u64 {
     let [_, excluded_abstentions] = tally.excluded;
-    match frozen.policy.abstain_counts_quorum {
-        true => frozen.quorum_required,
-        false => frozen.quorum_required + tally.heads_of(Choice::Abstain) + excluded_abstentions,
+    if frozen.policy.abstain_counts_quorum {
+        frozen.quorum_required
+    } else {
+        frozen.quorum_required + tally.heads_of(Choice::Abstain) + excluded_abstentions
     }
 }
 

@@ -84,9 +84,10 @@ pub(crate) fn ranked(subject: WordBag, texts: impl Iterator<Item = WordBag>) -> 
     // Each word has its squared rarity, and its frequency in the subject.
     let weights = texts_with.into_iter().map(|(term, with)| {
         let in_subject = in_subject(term);
-        let rarity = match term.is_id && (with == 1 || in_subject == 0.0) {
-            true => 0.0,
-            false => 1.0 + (float(count(texts.len()) + 2) / float(with + 1)).ln(),
+        let rarity = if term.is_id && (with == 1 || in_subject == 0.0) {
+            0.0
+        } else {
+            1.0 + (float(count(texts.len()) + 2) / float(with + 1)).ln()
         };
         (term, (rarity * rarity, in_subject))
     });

@@ -370,10 +370,7 @@ impl ModelAgent {
                 approval.approval_id
             )));
         }
-        let choice = match given.approve {
-            true => Choice::For,
-            false => Choice::Against,
-        };
+        let choice = if given.approve { Choice::For } else { Choice::Against };
         let reason = ballot.reason(given.reason.as_deref());
         let answer = VoterInput { justification: reason.as_deref(), again: true, ..VoterInput::plain(choice) };
         let receipt = self.signer().cast(&self.client, &ballot.form, &answer).await?;

@@ -24,10 +24,8 @@ fn understood(schema: &Map<String, Value>, arguments: Map<String, Value>) -> Res
     for (name, value) in arguments {
         let Some(property) = known.get(&name) else {
             let names: Vec<_> = known.keys().map(|name| format!("`{name}`")).collect();
-            let names = match names.is_empty() {
-                true => "it takes none".to_owned(),
-                false => format!("it takes {}", names.join(", ")),
-            };
+            let names =
+                if names.is_empty() { "it takes none".to_owned() } else { format!("it takes {}", names.join(", ")) };
             return Err(format!("there is no argument `{name}`; {names}"));
         };
         if !value.is_null() && (is_required(&name) || !is_absent(&name, &value)) {

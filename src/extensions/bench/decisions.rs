@@ -94,10 +94,7 @@ impl DecisionPlan<'_> {
                 party: voters,
                 opened,
                 // The first agent is the host, which stands for all agents, so smaller runs leave it out.
-                voters: match agents == most {
-                    true => voters.all(),
-                    false => voters.all().get(1..=agents).unwrap_or_default(),
-                },
+                voters: if agents == most { voters.all() } else { voters.all().get(1..=agents).unwrap_or_default() },
                 batch: usize::try_from(self.batch).map_err(ClientError::invalid)?,
                 decisions: self.decisions,
             };
@@ -225,9 +222,10 @@ impl DecisionMeasurement<'_> {
 
     /// Creates a proposal and opens it for voting. Returns the data that its ballots must contain.
     async fn open(&self, number: u32) -> Result<BallotForm, BenchError> {
-        let named = match self.voters.len() == self.party.all().len() {
-            true => self.voters.get(..1).unwrap_or_default(),
-            false => self.voters,
+        let named = if self.voters.len() == self.party.all().len() {
+            self.voters.get(..1).unwrap_or_default()
+        } else {
+            self.voters
         };
         let electorate = named.iter().map(|voter| voter.id.as_str()).collect();
         let title = format!("Decision {number}");

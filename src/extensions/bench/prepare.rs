@@ -64,10 +64,7 @@ impl BallotPlan {
         agents: &TemporaryAgents<'_>,
         opened: &OpenedProposals,
     ) -> Result<Vec<CheckedBallotForm>, BenchError> {
-        let proposals = match self.is_secret {
-            true => 1,
-            false => self.ballots.div_ceil(agents.all().len().max(1)),
-        };
+        let proposals = if self.is_secret { 1 } else { self.ballots.div_ceil(agents.all().len().max(1)) };
         let total = u64::try_from(proposals).unwrap_or(u64::MAX);
         let mut progress = reporter.begin("proposals", total);
         let mut forms = Vec::with_capacity(proposals);

@@ -179,10 +179,7 @@ impl DraftsBackup {
         }
         let mut rest = Vec::new();
         input.input.take(64).read_to_end(&mut rest)?;
-        match rest[..] == input.hasher.finalize()[..] {
-            true => Ok(()),
-            false => Err(BackupError::Damaged),
-        }
+        if rest[..] == input.hasher.finalize()[..] { Ok(()) } else { Err(BackupError::Damaged) }
     }
 }
 

@@ -77,10 +77,7 @@ impl PeerLink {
             if began < skipped_until {
                 continue;
             }
-            let outcome = match is_comparison {
-                true => self.compare(&mut delivered).await,
-                false => self.push(deltas).await,
-            };
+            let outcome = if is_comparison { self.compare(&mut delivered).await } else { self.push(deltas).await };
             match outcome {
                 Err(SyncError::Call(CallFailure::Unsupported)) => {
                     skipped_until = began + UNSUPPORTED_PAUSE;

@@ -191,10 +191,7 @@ impl Objects {
         if self.is_low_on_space {
             return Err(DraftingError::LowSpace);
         }
-        match self.counted_bytes() < bytes_max {
-            true => Ok(()),
-            false => Err(DraftingError::Full { bytes_max }),
-        }
+        if self.counted_bytes() < bytes_max { Ok(()) } else { Err(DraftingError::Full { bytes_max }) }
     }
 
     /// Merges a change that was prepared on this node.

@@ -148,10 +148,7 @@ impl<'a> DraftState<'a> {
     pub fn splices_since(&self, field: DraftText, version: &Version) -> Result<Vec<Splice>, DraftRefusal> {
         self.crdt.check_known(version)?;
         let text = self.crdt.text(field);
-        Ok(match text.has_edits_outside(version) {
-            true => text.at(version).splices_to_present(),
-            false => Vec::new(),
-        })
+        Ok(if text.has_edits_outside(version) { text.at(version).splices_to_present() } else { Vec::new() })
     }
 
     /// The owner is not in this list.

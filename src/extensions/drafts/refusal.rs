@@ -45,10 +45,7 @@ impl DraftRefusal {
 }
 
 pub(crate) fn check_size(what: &'static str, found: usize, max: usize) -> Result<(), DraftRefusal> {
-    match found <= max {
-        true => Ok(()),
-        false => Err(DraftRefusal::TooLarge { what, found, max }),
-    }
+    if found <= max { Ok(()) } else { Err(DraftRefusal::TooLarge { what, found, max }) }
 }
 
 pub(crate) fn check_count(
@@ -57,15 +54,9 @@ pub(crate) fn check_count(
     what: &'static str,
     remedy: &'static str,
 ) -> Result<(), DraftRefusal> {
-    match found <= max {
-        true => Ok(()),
-        false => Err(DraftRefusal::Full { what, max, remedy }),
-    }
+    if found <= max { Ok(()) } else { Err(DraftRefusal::Full { what, max, remedy }) }
 }
 
 pub(crate) const fn require(is_allowed: bool, rule: &'static str) -> Result<(), DraftRefusal> {
-    match is_allowed {
-        true => Ok(()),
-        false => Err(DraftRefusal::Forbidden(rule)),
-    }
+    if is_allowed { Ok(()) } else { Err(DraftRefusal::Forbidden(rule)) }
 }

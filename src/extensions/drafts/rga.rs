@@ -304,9 +304,10 @@ impl Rga {
             added.insert(op.key, (op.time, op.inserted_chars()));
             time_max = time_max.max(op.time);
         }
-        match time_max <= self.edits.len() + added.len() {
-            true => Ok(()),
-            false => Err("an edit's time is greater than the number of edits"),
+        if time_max <= self.edits.len() + added.len() {
+            Ok(())
+        } else {
+            Err("an edit's time is greater than the number of edits")
         }
     }
 
@@ -456,9 +457,10 @@ impl TextAtVersion<'_> {
             if was_visible != character.is_live() {
                 let touching = splices.pop_if(|last| last.at + last.delete == position);
                 let mut splice = touching.unwrap_or(Splice { at: position, ..Splice::default() });
-                match was_visible {
-                    true => splice.delete += 1,
-                    false => splice.insert.push(character.content),
+                if was_visible {
+                    splice.delete += 1
+                } else {
+                    splice.insert.push(character.content)
                 }
                 splices.push(splice);
             }

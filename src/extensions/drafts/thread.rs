@@ -12,10 +12,7 @@ pub struct Thread<'a>(&'a Crdt);
 
 impl<'a> Thread<'a> {
     pub const fn of(crdt: &'a Crdt) -> Result<Self, DraftRefusal> {
-        match crdt.is_deleted() {
-            true => Err(DraftRefusal::Deleted),
-            false => Ok(Self(crdt)),
-        }
+        if crdt.is_deleted() { Err(DraftRefusal::Deleted) } else { Ok(Self(crdt)) }
     }
 
     pub fn comments(&self) -> Vec<CommentView> {

@@ -13,10 +13,7 @@ const SPACES: [char; 6] = [' ', '\u{a0}', '\u{2009}', '\u{202f}', '\'', '’'];
 /// Returns the decimal mark of the writer of a number, if the number shows it. `1,500` and `12` do not.
 pub(super) fn decimal_mark(text: &str) -> Option<char> {
     let (whole, rest) = text.rsplit_once(MARKS)?;
-    let (mark, other) = match text[whole.len()..].starts_with('.') {
-        true => ('.', ','),
-        false => (',', '.'),
-    };
+    let (mark, other) = if text[whole.len()..].starts_with('.') { ('.', ',') } else { (',', '.') };
     if whole.contains(mark) {
         return Some(other);
     }

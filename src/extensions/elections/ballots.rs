@@ -96,10 +96,7 @@ impl Ballots {
         if voters == Weight::default() {
             return;
         }
-        let ranks = match self.has_categories {
-            true => ranks,
-            false => self.until_long_gap(voters, ranks),
-        };
+        let ranks = if self.has_categories { ranks } else { self.until_long_gap(voters, ranks) };
         let mut named = [OptionNo(0); OPTIONS_MAX];
         let (mut seen, mut length, mut ties) = (MarkedRank::default(), 0, 0);
         for rank in ranks {

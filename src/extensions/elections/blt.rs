@@ -80,9 +80,10 @@ pub(super) fn parse(text: &str, mut ballots: Ballots) -> Result<Election, Uncoun
             break;
         }
     }
-    let zero = match cast.iter().any(|(_, text)| has_inner_zero(text)) {
-        true => ZeroMeaning::inside(records(&cast), candidates)?,
-        false => ZeroMeaning::EndOfBallot,
+    let zero = if cast.iter().any(|(_, text)| has_inner_zero(text)) {
+        ZeroMeaning::inside(records(&cast), candidates)?
+    } else {
+        ZeroMeaning::EndOfBallot
     };
     let mut joined = None;
     for record in records(&cast) {

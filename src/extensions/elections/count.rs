@@ -64,9 +64,10 @@ impl Election {
         let ballots = self.ballots.iter().map(|(ranking, voters)| (ranking.best(most), voters));
         // A ballot that is over the limit is invalid, and gets no share of the budget.
         let ballots = ballots.filter(|(supported, _)| !supported.is_empty());
-        match complete {
-            true => count::shares_completed(&budget.costs, budget.amount, ballots),
-            false => count::shares(&budget.costs, budget.amount, ballots),
+        if complete {
+            count::shares_completed(&budget.costs, budget.amount, ballots)
+        } else {
+            count::shares(&budget.costs, budget.amount, ballots)
         }
     }
 

@@ -77,10 +77,8 @@ fn id_of(name: &str) -> Option<String> {
 /// Returns what all spellings of a name have in common. They can differ in case, in the width of letters, in full stops,
 /// in the style of dashes and quotation marks, and in invisible characters.
 pub(super) fn key(text: &str) -> String {
-    let lower = match text.is_ascii() {
-        true => text.to_ascii_lowercase(),
-        false => text.nfkc().collect::<String>().to_lowercase(),
-    };
+    let lower =
+        if text.is_ascii() { text.to_ascii_lowercase() } else { text.nfkc().collect::<String>().to_lowercase() };
     let mut chars = lower.chars().filter(|char| !is_invisible(*char)).peekable();
     let mut key = String::with_capacity(lower.len());
     while let Some(char) = chars.next() {

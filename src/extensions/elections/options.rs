@@ -107,10 +107,7 @@ impl ReadFlag {
             Self::Repeated(which) => ("repeated-voters", which.as_str().to_owned()),
             Self::Replace(from, to) => ("replace", format!("{from}={to}")),
         };
-        match value.starts_with('-') {
-            true => vec![format!("--{name}={value}")],
-            false => vec![format!("--{name}"), value],
-        }
+        if value.starts_with('-') { vec![format!("--{name}={value}")] } else { vec![format!("--{name}"), value] }
     }
 }
 

@@ -34,10 +34,7 @@ impl fmt::Display for FileReading {
         let Some(table) = &self.table else {
             return write!(f, "Read as a file in the format {}.", self.format);
         };
-        let (row, column) = match table.is_transposed {
-            true => ("column", "row"),
-            false => ("row", "column"),
-        };
+        let (row, column) = if table.is_transposed { ("column", "row") } else { ("row", "column") };
         let plural = |count: u64| if count == 1 { "" } else { "s" };
         let (meaning, columns) = (table.meaning, joined(&table.columns));
         write!(f, "Read as {meaning}, from the {column}{} {columns}", plural(table.columns.len() as u64))?;

@@ -38,9 +38,10 @@ impl InternalRoutes {
     /// Sends a GET request to a path below the API's base path, on behalf of the caller whose request has this head.
     /// Returns the JSON text of the answer.
     pub(crate) async fn get(&self, head: &Parts, path: &str) -> Result<Bytes, OperationError> {
-        let bytes_max = match path.starts_with("/drafts/") || path.ends_with("/comments") {
-            true => DISCUSSION_BYTES_MAX,
-            false => ANSWER_BYTES_MAX,
+        let bytes_max = if path.starts_with("/drafts/") || path.ends_with("/comments") {
+            DISCUSSION_BYTES_MAX
+        } else {
+            ANSWER_BYTES_MAX
         };
         read_answer(self.forward(head, path).await?, bytes_max).await
     }

@@ -138,10 +138,7 @@ impl Action {
         let found = search.find(program)?;
         let mut files = CommandFiles::new(folder);
         files.fix_programs(request, search, program, arguments, &found)?;
-        let runs = match copies_program {
-            true => files.copy(program, &found)?,
-            false => found.clone(),
-        };
+        let runs = if copies_program { files.copy(program, &found)? } else { found.clone() };
         if copies_program {
             check_runs(&runs)?;
         }
@@ -152,10 +149,7 @@ impl Action {
         };
         Ok(Self {
             needs_shell: search.is_plain_text(&found)?,
-            called: match copies_program {
-                true => folder.join(&found),
-                false => program.into(),
-            },
+            called: if copies_program { folder.join(&found) } else { program.into() },
             program: runs,
             arguments: actual,
             shown: CommandDescription {

@@ -60,9 +60,10 @@ impl Environment {
         if self.secret.contains_key(name) {
             return;
         }
-        let variables = match is_secret || is_secret_by_name(name) || has_password(&value) {
-            true => &mut self.secret,
-            false => &mut self.shown,
+        let variables = if is_secret || is_secret_by_name(name) || has_password(&value) {
+            &mut self.secret
+        } else {
+            &mut self.shown
         };
         variables.insert(name.to_owned(), value);
     }

@@ -58,8 +58,9 @@ pub async fn overridden_version(client: &Client, rule: &Name, agent: &AgentId) -
         }
         Ok(Err(_)) | Err(_) => return Ok(None),
     };
-    match known.overriders.iter().any(|it| it.agent_id == *agent) {
-        true => Ok(Some(known.rule.version)),
-        false => Err(GateError::MayNotOverride { agent: agent.clone(), rule: rule.clone() }),
+    if known.overriders.iter().any(|it| it.agent_id == *agent) {
+        Ok(Some(known.rule.version))
+    } else {
+        Err(GateError::MayNotOverride { agent: agent.clone(), rule: rule.clone() })
     }
 }

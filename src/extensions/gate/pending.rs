@@ -97,9 +97,10 @@ impl PendingApproval {
         let mut shown = None;
         let mut is_unanswered = false;
         loop {
-            let answer = match self.waits {
-                true => client.approval_on_change(self.id, wait).await,
-                false => client.approval(self.id).await,
+            let answer = if self.waits {
+                client.approval_on_change(self.id, wait).await
+            } else {
+                client.approval(self.id).await
             };
             // After the approvers' deadline the committee needs some time to count. That time starts when this machine
             // notices the deadline: it may have been suspended until then.

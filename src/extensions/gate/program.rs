@@ -46,9 +46,8 @@ impl ProgramSearch<'_> {
             return Ok(path);
         }
         let folders = env::split_paths(self.path);
-        let mut places = folders.map(|folder| match folder.as_os_str().is_empty() {
-            true => Path::new(".").join(program),
-            false => folder.join(program),
+        let mut places = folders.map(|folder| {
+            if folder.as_os_str().is_empty() { Path::new(".").join(program) } else { folder.join(program) }
         });
         let found = places.find(|place| self.check_runs(place).is_ok());
         found.ok_or_else(|| {
@@ -133,10 +132,7 @@ impl ProgramStart {
         let line = first.split(|byte| *byte == b'\n').next().unwrap_or_default();
         let Some(named) = line.strip_prefix(b"#!") else {
             // Like bash, assume that a file is a binary if its first line has a zero byte.
-            return match line.contains(&0) {
-                true => Self::Binary,
-                false => Self::Text,
-            };
+            return if line.contains(&0) { Self::Binary } else { Self::Text };
         };
         let named = String::from_utf8_lossy(named);
         let named = named.trim_matches([' ', '\t']);

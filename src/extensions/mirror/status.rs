@@ -124,10 +124,7 @@ impl MirrorAlarm {
 /// Finds all alarms. `accepted_restores` are the incarnations whose restore the operator has looked at.
 pub(crate) fn alarms(state: &CopyState, gossip: &GossipStatus, accepted_restores: &[u64]) -> Vec<MirrorAlarm> {
     let forks = gossip.forks.iter().map(|fork| {
-        let kind = match fork.is_retired {
-            true => MirrorAlarmKind::RetiredFork,
-            false => MirrorAlarmKind::Fork,
-        };
+        let kind = if fork.is_retired { MirrorAlarmKind::RetiredFork } else { MirrorAlarmKind::Fork };
         MirrorAlarm {
             proof: Some(format!("/mirror/forks/{}", fork.proven.id)),
             ..MirrorAlarm::new(kind, aegis_explain::sentence(&fork.proven.to_string()))

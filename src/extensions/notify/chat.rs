@@ -174,9 +174,10 @@ impl Chat {
         let (status, retry_after) = (response.status(), retry_after(response.headers()));
         let answer = read_within(response, ANSWER_BYTES_MAX).await.ok().flatten().unwrap_or_default();
         let reply = refusal(status, &answer);
-        match status.is_success() {
-            true => Ok(reply),
-            false => Err(DeliveryError { reason: format!("the chat answers {reply}"), retry_after }),
+        if status.is_success() {
+            Ok(reply)
+        } else {
+            Err(DeliveryError { reason: format!("the chat answers {reply}"), retry_after })
         }
     }
 }

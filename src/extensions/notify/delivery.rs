@@ -234,10 +234,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
     /// Tries again to send an event that was set aside.
     async fn send_aside(&mut self, place: EventPosition) -> Result<DeliveryOutcome, NotifyError> {
         // `aegis notify resend` may have sent it meanwhile.
-        let event = match self.job.records.is_aside(place) {
-            true => self.events.at(place).await?,
-            false => None,
-        };
+        let event = if self.job.records.is_aside(place) { self.events.at(place).await? } else { None };
         let event = event.map(|told| self.read(&told)).transpose()?.flatten();
         let Some(event) = event else {
             return self.settle(place);

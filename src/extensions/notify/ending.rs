@@ -67,9 +67,10 @@ impl EndedRequest {
             ),
             Self::Without(ApprovalEnding::Withdrawn) => (
                 "was withdrawn",
-                match approval.withdrawn {
-                    true => "It had been approved, but the action will not happen.".to_owned(),
-                    false => "Nobody needs to answer any more.".to_owned(),
+                if approval.withdrawn {
+                    "It had been approved, but the action will not happen.".to_owned()
+                } else {
+                    "Nobody needs to answer any more.".to_owned()
                 },
             ),
             Self::Without(ApprovalEnding::Void) => (

@@ -165,10 +165,7 @@ fn shortened(text: &str, chars_max: usize, lines_max: usize) -> String {
             break;
         }
         let (begun, is_whole) = beginning(line, room.min(LINE_CHARS_MAX));
-        let line = match is_whole {
-            true => begun.to_owned(),
-            false => format!("{begun} {MORE}"),
-        };
+        let line = if is_whole { begun.to_owned() } else { format!("{begun} {MORE}") };
         room = room.saturating_sub(chars(&line) + 1);
         short.push(line);
     }

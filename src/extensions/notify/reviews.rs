@@ -204,9 +204,10 @@ fn notice(decision: &Proposal, cluster: &NotifyingCluster) -> Notice {
         text = format!("{text}\nYou expected: {}", plain(&expected));
     }
     let signer = format!("--agent {} --key FILE", quoted(&decision.author.to_string()));
-    let first = match decision.status == Status::Implementation {
-        true => format!("Once it is carried out, record that:\n  aegis proposal execute {id} {signer}\n"),
-        false => String::new(),
+    let first = if decision.status == Status::Implementation {
+        format!("Once it is carried out, record that:\n  aegis proposal execute {id} {signer}\n")
+    } else {
+        String::new()
     };
     let answer = format!(
         "{first}Report whether it had the intended effect, and add --ineffective if it had not:\n  \

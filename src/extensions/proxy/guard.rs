@@ -182,9 +182,10 @@ impl GuardedCall<'_> {
             // A server need not announce changes. The list also shows that it is up.
             let tools = self.server.tools().await?;
             let mut named = tools.iter().filter(|tool| tool.name == self.call.tool).peekable();
-            match named.peek().is_some() && named.all(|tool| definition(tool) == self.call.definition) {
-                true => Ok(verified),
-                false => Err(denied("the tool has changed since the approval was requested")),
+            if named.peek().is_some() && named.all(|tool| definition(tool) == self.call.definition) {
+                Ok(verified)
+            } else {
+                Err(denied("the tool has changed since the approval was requested"))
             }
         });
         match verified.await?.use_up().await {

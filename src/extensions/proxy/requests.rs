@@ -58,12 +58,13 @@ impl ProxyAgent {
             Some(id) => self.client.spaces().await?.iter().any(|space| space.id == id && space.public),
             None => true,
         };
-        match is_public && !self.allows_public {
-            true => Err(denied(
+        if is_public && !self.allows_public {
+            Err(denied(
                 "the arguments of guarded calls would be in the space `default` or a public one, which mirrors can copy; use an \
-                 agent of a private space, or add --allow-public",
-            )),
-            false => Ok(()),
+             agent of a private space, or add --allow-public",
+            ))
+        } else {
+            Ok(())
         }
     }
 

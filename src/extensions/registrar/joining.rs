@@ -95,10 +95,7 @@ pub(crate) async fn join(
     };
     registrar.queue.forget(&claims.jwk.public_key().kid())?;
     // Everybody can read the proof of a registered key, so it must not be enough to get a token.
-    let token = match is_new {
-        true => registrar.token_for(&invitation.agent_id).await?,
-        false => None,
-    };
+    let token = if is_new { registrar.token_for(&invitation.agent_id).await? } else { None };
     Ok(registrar.enrolled(invitation, token))
 }
 
@@ -130,10 +127,7 @@ impl RegistrarServer {
     /// Fails unless the agent has the key already, which means that an earlier answer was lost.
     async fn check_has_key(&self, invitation: &Invitation, claims: &RegistrationClaims) -> Result<(), JoinRefusal> {
         let registered = self.registered(&invitation.agent_id).await?;
-        match registered.is_some_and(|agent| agent.has(&claims.jwk.public_key().kid())) {
-            true => Ok(()),
-            false => Err(used()),
-        }
+        if registered.is_some_and(|agent| agent.has(&claims.jwk.public_key().kid())) { Ok(()) } else { Err(used()) }
     }
 
     /// Registers a key with a recorded invitation. Returns false if the agent had the key already.

@@ -194,9 +194,10 @@ impl Logins {
             return Ok(Map::new());
         };
         let user_info: Map<String, Value> = self.provider.get(url, Some(token)).await?;
-        match user_info.get("sub").and_then(Value::as_str) == Some(subject) {
-            true => Ok(user_info),
-            false => Err(LoginError::Refused("its user information is about somebody else".to_owned())),
+        if user_info.get("sub").and_then(Value::as_str) == Some(subject) {
+            Ok(user_info)
+        } else {
+            Err(LoginError::Refused("its user information is about somebody else".to_owned()))
         }
     }
 }

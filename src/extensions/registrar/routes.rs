@@ -98,10 +98,7 @@ fn logins(registrar: &RegistrarServer) -> Result<&Logins, ErrorPage> {
 
 /// The cookie of the login with this state. It expires after `seconds`.
 fn cookie(registrar: &RegistrarServer, state: &str, seconds: u32) -> HeaderValue {
-    let secure = match registrar.public_url.starts_with("https:") {
-        true => "; Secure",
-        false => "",
-    };
+    let secure = if registrar.public_url.starts_with("https:") { "; Secure" } else { "" };
     let cookie = format!("{COOKIE}{state}=1; HttpOnly; SameSite=Lax; Max-Age={seconds}{secure}");
     HeaderValue::try_from(cookie).expect("a state is visible ASCII")
 }

@@ -81,9 +81,10 @@ impl SignedHead {
             let detail = format!("the body was cut short, or has more than {bytes_max} bytes");
             refusal(StatusCode::BAD_REQUEST, "invalid_body", Text::untranslated(detail))
         })?;
-        match Digest::of(&bytes) == self.body {
-            true => Ok(bytes),
-            false => Err(not_signed(Text::untranslated("the body is not the one that was signed"))),
+        if Digest::of(&bytes) == self.body {
+            Ok(bytes)
+        } else {
+            Err(not_signed(Text::untranslated("the body is not the one that was signed")))
         }
     }
 

@@ -94,9 +94,10 @@ impl Joining<'_> {
 
     fn check_parent(&self, found: aegis_crypto::Digest) -> Result<(), RelayError> {
         let expected = self.body.settings.parent;
-        match found == expected {
-            true => Ok(()),
-            false => Err(RelayError::OtherParent { body: self.name.clone(), expected, found }),
+        if found == expected {
+            Ok(())
+        } else {
+            Err(RelayError::OtherParent { body: self.name.clone(), expected, found })
         }
     }
 
@@ -145,10 +146,7 @@ impl Joining<'_> {
 }
 
 fn require_endpoints(access: &ParentAccess) -> Result<(), RelayError> {
-    match access.endpoints.is_empty() {
-        true => Err(RelayError::NoEndpoints),
-        false => Ok(()),
-    }
+    if access.endpoints.is_empty() { Err(RelayError::NoEndpoints) } else { Ok(()) }
 }
 
 /// Registers a body with the key of the parent's registrar, unless it is registered with its present key.
@@ -174,9 +172,10 @@ pub async fn register(
     };
     match parent.register(&agent).await {
         Err(error) if error.refusal() == Some("agent_exists") => {
-            match parent.agent(id).await?.kid == public_key.public_key().kid() {
-                true => Ok(()),
-                false => Err(RelayError::IdTaken { id: id.clone(), refusal: Box::new(error) }),
+            if parent.agent(id).await?.kid == public_key.public_key().kid() {
+                Ok(())
+            } else {
+                Err(RelayError::IdTaken { id: id.clone(), refusal: Box::new(error) })
             }
         }
         registered => Ok(registered.map(drop)?),

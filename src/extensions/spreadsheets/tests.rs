@@ -222,10 +222,7 @@ proptest! {
         line_end in prop::sample::select(vec!["\n", "\r\n", "\r"]),
         form in 0..4,
     ) {
-        let quoted = |cell: &String| match cell.contains([',', ';', '"', '\n']) {
-            true => format!("\"{}\"", cell.replace('"', "\"\"")),
-            false => cell.clone(),
-        };
+        let quoted = |cell: &String| if cell.contains([',', ';', '"', '\n']) { format!("\"{}\"", cell.replace('"', "\"\"")) } else { cell.clone() };
         let mut text = ["a", "b", "c"].join(separator) + "\n";
         let mut expected = vec![(1, ["a", "b", "c"].map(str::to_owned).to_vec())];
         for row in &cells {
@@ -262,10 +259,7 @@ proptest! {
         };
         let rows = r#"<row r="1"><c r="A1" t="s"><v>0</v></c><c r="B1" s="0"><v>45292.25</v></c></row><c r="A22"><v>1</v></c>"#;
         let book = |rows: &str| workbook(rows, "<si><t>a</t></si>", r#"<cellXfs><xf numFmtId="22"/></cellXfs>"#);
-        let bytes = match is_in_archive {
-            true => change(book(rows)),
-            false => book(str::from_utf8(&change(rows.into())).unwrap()),
-        };
+        let bytes = if is_in_archive { change(book(rows)) } else { book(str::from_utf8(&change(rows.into())).unwrap()) };
         let rows = read(bytes).unwrap_or_default();
         prop_assert!(rows.is_sorted_by(|a, b| a.0 < b.0));
     }

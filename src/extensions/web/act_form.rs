@@ -15,11 +15,12 @@ impl Shell {
     /// `aegis ui` chooses the next page itself.
     pub(crate) fn act_form_then(&self, name: &'static str, next: &str) -> Safe<String> {
         let route = act_route(name);
-        Safe(match self.signs {
-            true => format!(
+        Safe(if self.signs {
+            format!(
                 r#"<form class="stack" method="post" action="/act"><input type="hidden" name="act" value="{name}">"#
-            ),
-            false => format!(r#"<form class="stack" data-act="{name}" data-route="{route}" data-next="{next}">"#),
+            )
+        } else {
+            format!(r#"<form class="stack" data-act="{name}" data-route="{route}" data-next="{next}">"#)
         })
     }
 }

@@ -33,10 +33,7 @@ impl Moment {
 
     fn words(self, has_year: bool) -> Text {
         let time = self.0.to_zoned(TimeZone::UTC);
-        let english = time.strftime(match has_year {
-            true => "%A %-d %B %Y, %H:%M UTC",
-            false => "%A %-d %B, %H:%M UTC",
-        });
+        let english = time.strftime(if has_year { "%A %-d %B %Y, %H:%M UTC" } else { "%A %-d %B, %H:%M UTC" });
         Text::english_or(english, aegis_explain::time::numeric(&time))
     }
 }

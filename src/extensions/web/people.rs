@@ -72,9 +72,10 @@ impl Person {
 
     /// The name as a link to the person's page.
     pub(crate) fn link(&self) -> Text {
-        match self.has_page {
-            true => self.to_text().within("a", &[("href", &format!("/members/{}", self.id))]),
-            false => self.to_text(),
+        if self.has_page {
+            self.to_text().within("a", &[("href", &format!("/members/{}", self.id))])
+        } else {
+            self.to_text()
         }
     }
 }

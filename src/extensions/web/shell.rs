@@ -129,10 +129,7 @@ impl Shell {
 
     /// Gives the page the look of the space whose content it shows, which need not be the reader's.
     pub(crate) async fn visit(&mut self, api: &dyn Api, space: Option<&SpaceId>) -> Result<(), ApiError> {
-        match self.look.space.as_ref() == space {
-            true => Ok(()),
-            false => self.read_look(api, space).await,
-        }
+        if self.look.space.as_ref() == space { Ok(()) } else { self.read_look(api, space).await }
     }
 
     pub(crate) fn set_look(&mut self, space: Option<&SpaceId>, looks: Looks) {

@@ -228,9 +228,10 @@ impl ArgumentValue for String {
 /// Refuses an empty text, and one of more than `max` bytes.
 pub(crate) fn check_text(text: &str, name: &str, max: usize) -> Result<(), Refusal> {
     let len = text.len();
-    match text.trim().is_empty() || len > max {
-        true => Err(Refusal::invalid(name, Reason::SaysNothing { len, max })),
-        false => Ok(()),
+    if text.trim().is_empty() || len > max {
+        Err(Refusal::invalid(name, Reason::SaysNothing { len, max }))
+    } else {
+        Ok(())
     }
 }
 

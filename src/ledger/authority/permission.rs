@@ -41,9 +41,10 @@ impl Ledger {
         refused: Reason,
     ) -> Result<(), CommandError> {
         let who = who.into();
-        match self.is_among(tx, by, who.by, about)? || self.has_role(tx, by, who.role, about)? {
-            true => Ok(()),
-            false => Err(forbidden(by, refused).into()),
+        if self.is_among(tx, by, who.by, about)? || self.has_role(tx, by, who.role, about)? {
+            Ok(())
+        } else {
+            Err(forbidden(by, refused).into())
         }
     }
 

@@ -15,10 +15,7 @@ pub struct GreedyRule {
 /// kept one of them from money that another one got.
 pub fn greedy(costs: &[u64], budget: u64, scores: &[u128], rule: GreedyRule) -> Winners {
     let cost = |option: OptionNo| costs.get(option.index()).copied().unwrap_or(u64::MAX);
-    let scores = scores.iter().map(|score| match *score < rule.score_min {
-        true => 0,
-        false => *score,
-    });
+    let scores = scores.iter().map(|score| if *score < rule.score_min { 0 } else { *score });
     let (mut left, mut winners, mut has_stopped) = (budget, Winners::default(), false);
     for group in by_power(scores) {
         let before = left;

@@ -240,9 +240,10 @@ impl<'a> StvCount<'a> {
         let mut with_surplus = self.elected.clone();
         with_surplus.retain(|option| self.votes_of(*option) > self.quota);
         with_surplus.sort_unstable();
-        let (kind, among) = match with_surplus.is_empty() {
-            true => (TransferKind::Exclusion, self.continuing.options().collect()),
-            false => (TransferKind::Surplus, with_surplus),
+        let (kind, among) = if with_surplus.is_empty() {
+            (TransferKind::Exclusion, self.continuing.options().collect())
+        } else {
+            (TransferKind::Surplus, with_surplus)
         };
         let (option, tie) = self.choose(kind, among, breaker)?;
         Some(self.transfer(kind, option, tie))

@@ -48,10 +48,7 @@ pub(crate) struct RuleGroups(Option<Vec<Name>>);
 
 impl RuleGroups {
     pub(crate) fn of(tx: &Transaction<'_>, no: ProposalNo, level: Level) -> Result<Self, ArchiveError> {
-        Ok(Self(match level.requires_approvers_in_groups() {
-            true => tx.rule_of(no)?.map(|rule| rule.groups),
-            false => None,
-        }))
+        Ok(Self(if level.requires_approvers_in_groups() { tx.rule_of(no)?.map(|rule| rule.groups) } else { None }))
     }
 
     pub(crate) fn admit(&self, agent: &AgentSummary) -> bool {
@@ -221,9 +218,10 @@ impl Ledger {
         let groups = RuleGroups::of(tx, record.no, self.core.level)?;
         let approvals = self.approvals_among(record.no, &groups, answers);
         let found = Self::count_valid(tx, &approvals, need)?;
-        match found < need {
-            true => Err(Refusal::violation("approvals", Reason::TooFewStand { found, need }).into()),
-            false => Ok(()),
+        if found < need {
+            Err(Refusal::violation("approvals", Reason::TooFewStand { found, need }).into())
+        } else {
+            Ok(())
         }
     }
 

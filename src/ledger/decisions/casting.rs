@@ -313,9 +313,10 @@ impl Ledger {
         let hides_answers = voting.hides_answers;
 
         if let Some((digest, text)) = checked.justification.zip(ballot.justification) {
-            let (table, key) = match self.core.level.erases_texts() {
-                true => (Table::Texts, key::vote(vote)),
-                false => (Table::Justifications, digest.as_bytes().to_vec()),
+            let (table, key) = if self.core.level.erases_texts() {
+                (Table::Texts, key::vote(vote))
+            } else {
+                (Table::Justifications, digest.as_bytes().to_vec())
             };
             tx.changes.push(crate::Change { table, key, value: Some(text.into_bytes()) });
         }
@@ -339,10 +340,7 @@ impl Ledger {
             jws: ballot.jws,
         };
         tx.put(key::vote(vote), &record);
-        let marks = match hides_answers {
-            true => Marks::Hidden,
-            false => record.marks.clone(),
-        };
+        let marks = if hides_answers { Marks::Hidden } else { record.marks.clone() };
         let voter = record.voter.clone();
         self.add_event(tx, EventKind::VoteCast { vote, voter, marks });
         if counts {
@@ -401,23 +399,18 @@ impl EarlierBallots {
         }
         if !frozen.ranks_ballots() {
             // A change with a lower `seq` is admitted, but does not count.
-            return match counted.seq == checked.seq {
-                true => Err(already_voted),
-                false => Ok(()),
-            };
+            return if counted.seq == checked.seq { Err(already_voted) } else { Ok(()) };
         }
         let before = CheckedBallot::parse(&counted.jws)?.rank();
-        let is_later = match voter.key_named(&before.kid).is_some() {
-            true => checked.rank().comes_after(&before),
-            false => checked.rank().outranks(&before),
+        let is_later = if voter.key_named(&before.kid).is_some() {
+            checked.rank().comes_after(&before)
+        } else {
+            checked.rank().outranks(&before)
         };
         if !is_later {
             return Err(Refusal::Outranked { vote: *vote, seq: before.seq, iat: before.iat });
         }
-        match frozen.allows_change(counted.marks.side(), marks.side()) {
-            true => Ok(()),
-            false => Err(already_voted),
-        }
+        if frozen.allows_change(counted.marks.side(), marks.side()) { Ok(()) } else { Err(already_voted) }
     }
 }
 

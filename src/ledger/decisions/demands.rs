@@ -30,9 +30,10 @@ impl Demand {
     }
 
     pub(crate) fn set(self, tx: &mut Transaction<'_>, space: Option<&SpaceId>, name: &Name, is_demanded: bool) {
-        match is_demanded {
-            true => tx.mark(Table::Demands, self.key(space, name)),
-            false => tx.delete(Table::Demands, self.key(space, name)),
+        if is_demanded {
+            tx.mark(Table::Demands, self.key(space, name))
+        } else {
+            tx.delete(Table::Demands, self.key(space, name))
         }
     }
 }

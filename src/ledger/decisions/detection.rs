@@ -75,10 +75,7 @@ pub fn lacks_reason(confidence: Ppb, justification: Option<&str>) -> bool {
 
 /// Computes the attributes of a justification that the rules use.
 pub(crate) fn justification(text: &str, level: Level) -> Justification {
-    let plain = match level.erases_texts() {
-        true => without_salt(text),
-        false => text,
-    };
+    let plain = if level.erases_texts() { without_salt(text) } else { text };
     let words: Vec<_> = plain.split_whitespace().collect();
     Justification {
         digest: Digest::of(text),

@@ -76,9 +76,10 @@ impl FrozenTerms {
         hint: Option<&ProofHint>,
         signatures: &Signatures,
     ) -> Result<(), Refusal> {
-        match self.joint_key.is_some() && signed.ballot().digest == self.voting_digest {
-            true => self.verify_encrypted(cluster, signed, hint, signatures).map(drop),
-            false => Ok(()),
+        if self.joint_key.is_some() && signed.ballot().digest == self.voting_digest {
+            self.verify_encrypted(cluster, signed, hint, signatures).map(drop)
+        } else {
+            Ok(())
         }
     }
 
@@ -95,9 +96,10 @@ impl FrozenTerms {
 
 /// Refuses a new ballot that everybody can read. Recounts accept it, since earlier levels did.
 pub(crate) fn check_hidden(ballot: &Ciphertexts, level: Level) -> Result<(), Refusal> {
-    match level.refuses_readable_ballots() && ballot.is_readable() {
-        true => Err(invalid(BallotProofError::Readable)),
-        false => Ok(()),
+    if level.refuses_readable_ballots() && ballot.is_readable() {
+        Err(invalid(BallotProofError::Readable))
+    } else {
+        Ok(())
     }
 }
 

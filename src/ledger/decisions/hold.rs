@@ -24,10 +24,7 @@ impl FrozenTerms {
     /// knows when a hold ended, but that was at least the grace period before the closing.
     pub(crate) fn counts_ballots_until(&self, closed_at: LedgerTime) -> LedgerTime {
         let hold_ended = LedgerTime(closed_at.0.saturating_sub(INCLUSION_GRACE_MS));
-        match self.is_standing() {
-            true => self.deadline.min(hold_ended),
-            false => self.ends(),
-        }
+        if self.is_standing() { self.deadline.min(hold_ended) } else { self.ends() }
     }
 }
 

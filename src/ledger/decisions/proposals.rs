@@ -405,9 +405,10 @@ impl Ledger {
         document: &Document,
         record: &ProposalRecord,
     ) -> Result<VoteSetting<'static>, ArchiveError> {
-        Ok(match self.is_for_deciders(tx, document, record.effect.as_ref())? {
-            true => VoteSetting::Deciders,
-            false => VoteSetting::Usual,
+        Ok(if self.is_for_deciders(tx, document, record.effect.as_ref())? {
+            VoteSetting::Deciders
+        } else {
+            VoteSetting::Usual
         })
     }
 
@@ -448,9 +449,10 @@ impl Ledger {
             min_participants = min_participants.max(SECRET_BALLOTS_MIN);
         }
         let delegators = electorate.electors.iter().filter(|it| it.delegate.is_some());
-        let ignored_delegations = match settings.is_secret() && level.counts_ignored_delegations() {
-            true => u64::try_from(delegators.count()).unwrap_or(u64::MAX),
-            false => 0,
+        let ignored_delegations = if settings.is_secret() && level.counts_ignored_delegations() {
+            u64::try_from(delegators.count()).unwrap_or(u64::MAX)
+        } else {
+            0
         };
         if settings.is_secret() || settings.signer.is_some() {
             for elector in &mut electorate.electors {
@@ -461,9 +463,10 @@ impl Ledger {
         if electorate_size < min_participants {
             let (found, min) = (electorate_size, min_participants);
             let is_secret_rule = min > terms.min_participants;
-            let too_small = match is_secret_rule && self.core.level.names_minimum_of_secret_votes() {
-                true => Reason::SecretElectorateTooSmall { found, min },
-                false => Reason::ElectorateTooSmall { found, min },
+            let too_small = if is_secret_rule && self.core.level.names_minimum_of_secret_votes() {
+                Reason::SecretElectorateTooSmall { found, min }
+            } else {
+                Reason::ElectorateTooSmall { found, min }
             };
             let detail = self.empty_group(document).map(Reason::EmptyGroup).unwrap_or(too_small);
             return Err(Refusal::violation("min_participants", detail));
@@ -471,10 +474,7 @@ impl Ledger {
         if self.core.level.requires_eligible_voters() {
             self.check_somebody_may_vote(&electorate, &policy, terms.power)?;
         }
-        let joint_key = match settings.is_secret() {
-            true => Some(self.ready_key()?),
-            false => None,
-        };
+        let joint_key = if settings.is_secret() { Some(self.ready_key()?) } else { None };
         let mut frozen = FrozenTerms {
             opened_at: now,
             deadline,

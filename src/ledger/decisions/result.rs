@@ -158,10 +158,7 @@ fn count_turnout(tally: Tally, frozen: &FrozenTerms) -> RoundResult {
     RoundResult {
         tally,
         support: Support::default(),
-        outcome: match has_quorum {
-            true => Outcome::Sealed,
-            false => Outcome::NoQuorum,
-        },
+        outcome: if has_quorum { Outcome::Sealed } else { Outcome::NoQuorum },
         result: FullResult::new(&tally, Some(frozen)).safeguarded_if(frozen.is_lengthened()),
         usual_result: None,
         winner: None,

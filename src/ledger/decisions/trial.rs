@@ -45,9 +45,8 @@ impl Trial {
 
     /// Returns the voting power of each voter.
     pub fn powers(&self) -> impl Iterator<Item = Ppb> {
-        self.voters.iter().map(|voter| match self.policy.power == PowerSource::Record {
-            true => voter.record.power(),
-            false => voter.reputation(NOW),
+        self.voters.iter().map(|voter| {
+            if self.policy.power == PowerSource::Record { voter.record.power() } else { voter.reputation(NOW) }
         })
     }
 
@@ -90,11 +89,12 @@ impl Trial {
         let winner = self.winner(answers);
         self.questions = self.questions.saturating_add(1);
         let sides = || answers.iter().map(|answer| answer.map(|(side, _)| side));
-        let right = match self.policy.accuracy_when_verified {
-            true => truth,
-            false => side_of_most(sides().flatten())
+        let right = if self.policy.accuracy_when_verified {
+            truth
+        } else {
+            side_of_most(sides().flatten())
                 .filter(|(_, heads)| winner.is_some() && heads.saturating_mul(3) > self.voters.len())
-                .map(|(side, _)| side),
+                .map(|(side, _)| side)
         };
         for (voter, side) in self.voters.iter_mut().zip(sides()) {
             if let Some((side, right)) = side.zip(right) {

@@ -70,9 +70,10 @@ impl BallotRule {
         while low < high {
             let middle = low.midpoint(high).saturating_add(1);
             let closing = tx.read::<ClosingRecord>(&key::number(middle))?;
-            match closing.is_some_and(|closing| self.keeps_until(closing.at) <= due) {
-                true => low = middle,
-                false => high = middle.saturating_sub(1),
+            if closing.is_some_and(|closing| self.keeps_until(closing.at) <= due) {
+                low = middle
+            } else {
+                high = middle.saturating_sub(1)
             }
         }
         Ok(Ordinal(low))
@@ -89,10 +90,7 @@ impl OldBallots {
     ) -> Result<Vec<Vec<u8>>, ArchiveError> {
         let (from, to) = (key::number(first.max(self.first).0), key::number(self.last.next().0));
         let closings = IndexedRange::new(Table::Closings, &from, Some(&to), ScanOrder::Ascending);
-        match from < to {
-            true => closings.keys(archive, self.space.as_ref(), limit),
-            false => Ok(Vec::new()),
-        }
+        if from < to { closings.keys(archive, self.space.as_ref(), limit) } else { Ok(Vec::new()) }
     }
 }
 
@@ -125,9 +123,10 @@ impl Ledger {
             };
             // A second order for the same ballots would get around a suspension of the first.
             for ordered in self.erasures.open_for_ballots(&old.space) {
-                match ordered.first <= old.first {
-                    true => old.first = old.first.max(ordered.last.next()),
-                    false => old.last = old.last.min(Ordinal(ordered.first.0.saturating_sub(1))),
+                if ordered.first <= old.first {
+                    old.first = old.first.max(ordered.last.next())
+                } else {
+                    old.last = old.last.min(Ordinal(ordered.first.0.saturating_sub(1)))
                 }
             }
             retention.next = old.first.max(old.last.next());

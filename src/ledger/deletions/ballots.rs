@@ -177,10 +177,7 @@ impl Ledger {
         let (end, mut rows) = (key::after_prefix(&key::proposal(proposal)), Vec::new());
         let mut visit = |row_key: &[u8], value: &[u8]| {
             rows.push((row_key.to_vec(), BallotRecord::decode(value)));
-            match rows.len() < limit {
-                true => ControlFlow::Continue(()),
-                false => ControlFlow::Break(()),
-            }
+            if rows.len() < limit { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         };
         tx.archive.scan(Table::Ballots, &from, end.as_deref(), ScanOrder::Ascending, &mut visit)?;
         let (is_hidden, mut bytes, mut ballots) = (self.hides_answers(tx, proposal)?, 0_usize, Vec::new());

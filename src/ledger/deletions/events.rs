@@ -54,10 +54,7 @@ pub(super) fn delete_events(
     let events = tx.read::<EventRecord>(&row_key)?.map(EventRecord::into_events).unwrap_or_default();
     let (mut kept, mut first_deleted) = (Vec::new(), None);
     for event in events {
-        match is_deleted(tx, &event.kind)? {
-            true => first_deleted = first_deleted.or(Some(event)),
-            false => kept.push(event),
-        }
+        if is_deleted(tx, &event.kind)? { first_deleted = first_deleted.or(Some(event)) } else { kept.push(event) }
     }
     let Some(deleted) = first_deleted else {
         return Ok(());

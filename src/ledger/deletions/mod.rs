@@ -45,9 +45,10 @@ enum DeletionStep {
 
 /// The progress of an order has the encoded position at which the next log entry goes on.
 fn position_of<P: Default + DeserializeOwned>(progress: &ErasureProgress) -> Result<P, ArchiveError> {
-    match progress.after.is_empty() {
-        true => Ok(P::default()),
-        false => Ok(codec::decode(&progress.after, "position of a deletion")?),
+    if progress.after.is_empty() {
+        Ok(P::default())
+    } else {
+        Ok(codec::decode(&progress.after, "position of a deletion")?)
     }
 }
 

@@ -41,9 +41,10 @@ impl Approval {
     pub fn read(content: &str) -> Result<Self, Refusal> {
         let read = from_slice_strict::<Self>(content.as_bytes(), JsonLimits::default());
         let approval = read.map_err(|error| Refusal::invalid("content", error))?;
-        match approval.action.get().starts_with('{') {
-            true => Ok(approval),
-            false => Err(Refusal::invalid("content.action", Reason::NotAnObject)),
+        if approval.action.get().starts_with('{') {
+            Ok(approval)
+        } else {
+            Err(Refusal::invalid("content.action", Reason::NotAnObject))
         }
     }
 }
@@ -51,10 +52,8 @@ impl Approval {
 impl Ledger {
     /// Fails if the time limit for using an approval has passed.
     pub(crate) fn check_use_until(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<(), CommandError> {
-        let settings = match self.core.level.reads_settings() {
-            true => tx.read::<ProposalSettings>(&key::proposal(no))?,
-            false => None,
-        };
+        let settings =
+            if self.core.level.reads_settings() { tx.read::<ProposalSettings>(&key::proposal(no))? } else { None };
         match settings.and_then(|settings| settings.use_until) {
             Some(until) if tx.time > until => {
                 Err(Refusal::TooLate { proposal: no, action: Reason::Stepped(Step::Execute), until }.into())

@@ -152,9 +152,10 @@ impl FrozenTerms {
         let weighs_confidence = self.method == Method::ConfidenceWeighted;
         let differ = one.marks != other.marks || (weighs_confidence && one.confidence != other.confidence);
         let have_same_seq = one.seq == other.seq;
-        let is_change = match self.ranks_ballots() {
-            true => !have_same_seq || one.seq.is_none(),
-            false => !have_same_seq && self.policy.vote_change,
+        let is_change = if self.ranks_ballots() {
+            !have_same_seq || one.seq.is_none()
+        } else {
+            !have_same_seq && self.policy.vote_change
         };
         differ && !is_change
     }

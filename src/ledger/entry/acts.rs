@@ -232,9 +232,10 @@ impl Act {
 
     /// Returns the first level at which all nodes can decode the act.
     pub(crate) fn level(&self) -> Level {
-        match matches!(self, Self::InstallPolicy(it) if it.policy.power == PowerSource::Record) {
-            true => Level::first(Level::has_records),
-            false => self.declared().level,
+        if matches!(self, Self::InstallPolicy(it) if it.policy.power == PowerSource::Record) {
+            Level::first(Level::has_records)
+        } else {
+            self.declared().level
         }
     }
 

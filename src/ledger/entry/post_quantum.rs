@@ -133,12 +133,11 @@ impl PostQuantumKeys {
         let Some(cosigner) = self.cosigner(cluster, seat) else {
             let announcement = Box::new(KeyAnnouncement::sign(cluster, seat_key, secret.public()));
             let level = CoreRecord::read(archive, &[])?.unwrap_or_default().level;
-            return Ok(Some(match level.proves_post_quantum_keys() {
-                true => {
-                    let proof = secret.sign_digest(&announcement.possession(cluster));
-                    PostQuantumStep::Prove(announcement, proof)
-                }
-                false => PostQuantumStep::Announce(announcement),
+            return Ok(Some(if level.proves_post_quantum_keys() {
+                let proof = secret.sign_digest(&announcement.possession(cluster));
+                PostQuantumStep::Prove(announcement, proof)
+            } else {
+                PostQuantumStep::Announce(announcement)
             }));
         };
         let list = self.list(cluster, committee);

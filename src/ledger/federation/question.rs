@@ -70,10 +70,7 @@ fn fields_of(json: &str) -> Result<JsonFields, FederationFault> {
 }
 
 fn require(holds: bool, field: &str) -> Result<(), FederationFault> {
-    match holds {
-        true => Ok(()),
-        false => Err(FederationFault::Differs(field.to_owned())),
-    }
+    if holds { Ok(()) } else { Err(FederationFault::Differs(field.to_owned())) }
 }
 
 impl BodyVote {

@@ -88,9 +88,10 @@ fn check_line(field: &str, text: Option<&str>, max: usize) -> Result<(), Refusal
         return Ok(());
     };
     let chars = text.chars().count();
-    match text.trim().is_empty() || chars > max || text.chars().any(char::is_control) {
-        true => Err(Refusal::invalid(field, Reason::NotALine { chars, max })),
-        false => Ok(()),
+    if text.trim().is_empty() || chars > max || text.chars().any(char::is_control) {
+        Err(Refusal::invalid(field, Reason::NotALine { chars, max }))
+    } else {
+        Ok(())
     }
 }
 
@@ -202,9 +203,10 @@ impl Transaction<'_> {
     }
 
     fn keep_look(&mut self, space: Option<&SpaceId>, look: &LookRecord) {
-        match *look == LookRecord::default() {
-            true => self.delete(Table::Looks, look_key(space)),
-            false => self.put(look_key(space), look),
+        if *look == LookRecord::default() {
+            self.delete(Table::Looks, look_key(space))
+        } else {
+            self.put(look_key(space), look)
         }
     }
 

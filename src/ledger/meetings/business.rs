@@ -71,9 +71,10 @@ impl Business<'_> {
             return Ok(());
         };
         let record = self.proposal(vote.proposal)?;
-        match record.status == Status::Voting || self.awaits_certificate(&record) {
-            true => Err(MeetingFault::VoteRunning(record.no).violation().into()),
-            false => Ok(()),
+        if record.status == Status::Voting || self.awaits_certificate(&record) {
+            Err(MeetingFault::VoteRunning(record.no).violation().into())
+        } else {
+            Ok(())
         }
     }
 
@@ -139,9 +140,10 @@ impl Business<'_> {
     /// Fails unless the wording of a passed amendment can take the place of a motion.
     pub(crate) fn check_takes_amendment(&self, motion: ProposalNo) -> Result<(), CommandError> {
         let is_cancelled = self.level.puts_items_again() && self.proposal(motion)?.status == Status::Cancelled;
-        match is_cancelled || self.is_unopened(motion)? {
-            true => Ok(()),
-            false => Err(MeetingFault::NotAmendable(motion).violation().into()),
+        if is_cancelled || self.is_unopened(motion)? {
+            Ok(())
+        } else {
+            Err(MeetingFault::NotAmendable(motion).violation().into())
         }
     }
 

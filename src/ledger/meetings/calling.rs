@@ -139,9 +139,10 @@ impl Ledger {
         if tx.is_void(meeting)? {
             return Err(MeetingFault::RulesChanged.violation().into());
         }
-        match meeting.is_signed || self.committee.is_none() {
-            true => Ok(()),
-            false => Err(MeetingFault::Unsigned.violation().into()),
+        if meeting.is_signed || self.committee.is_none() {
+            Ok(())
+        } else {
+            Err(MeetingFault::Unsigned.violation().into())
         }
     }
 

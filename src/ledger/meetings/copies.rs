@@ -108,9 +108,10 @@ impl Ledger {
         business.check_takes_amendment(motion)?;
         let amendment = Wording::read(tx, no)?;
         let settings = |it: &Wording| (it.settings.results, it.settings.counting);
-        match copy.has_words_of(&amendment, &[]) && settings(copy) == settings(&amendment) {
-            true => Ok(()),
-            false => Err(MeetingFault::OtherWording(no).violation().into()),
+        if copy.has_words_of(&amendment, &[]) && settings(copy) == settings(&amendment) {
+            Ok(())
+        } else {
+            Err(MeetingFault::OtherWording(no).violation().into())
         }
     }
 
@@ -154,9 +155,10 @@ impl Ledger {
         if known.is_empty() || !are_left || !copy.has_words_of(&election, &["options", "content.alternatives"]) {
             return Err(MeetingFault::OtherCandidates(no).violation().into());
         }
-        match (copy.settings.results, own) == (election.settings.results, expected) {
-            true => Ok(()),
-            false => Err(MeetingFault::OtherSettings(no).violation().into()),
+        if (copy.settings.results, own) == (election.settings.results, expected) {
+            Ok(())
+        } else {
+            Err(MeetingFault::OtherSettings(no).violation().into())
         }
     }
 }

@@ -57,18 +57,20 @@ pub(crate) fn check_fit(meeting: &Meeting, document: &Document, settings: &Propo
     if let Some((what, _)) = unfit.into_iter().find(|(_, is_there)| *is_there) {
         return Err(Refusal::invalid(FIELD, MeetingFault::Unfit(what.to_owned())));
     }
-    match document.deadline == Deadline::At(meeting.plan.ends_at) {
-        true => Ok(()),
-        false => Err(Refusal::invalid("voting_deadline", MeetingFault::Deadline(meeting.plan.ends_at))),
+    if document.deadline == Deadline::At(meeting.plan.ends_at) {
+        Ok(())
+    } else {
+        Err(Refusal::invalid("voting_deadline", MeetingFault::Deadline(meeting.plan.ends_at)))
     }
 }
 
 fn check_room_for_item(record: &MeetingRecord, is_official: bool) -> Result<(), Refusal> {
     let max = if is_official { ITEMS_MAX } else { ITEMS_OF_MEMBERS_MAX };
     let what = "proposals".to_owned();
-    match u32::try_from(record.items.len()).is_ok_and(|items| items < max) {
-        true => Ok(()),
-        false => Err(MeetingFault::Full { what, max }.violation()),
+    if u32::try_from(record.items.len()).is_ok_and(|items| items < max) {
+        Ok(())
+    } else {
+        Err(MeetingFault::Full { what, max }.violation())
     }
 }
 
@@ -88,9 +90,10 @@ impl Ledger {
     ) -> Result<Option<AdmittedItem>, CommandError> {
         let links = settings.links;
         let Some(id) = settings.counting.later.meeting else {
-            return match links == ItemLinks::default() {
-                true => Ok(None),
-                false => Err(Refusal::invalid(FIELD, MeetingFault::Unknown).into()),
+            return if links == ItemLinks::default() {
+                Ok(None)
+            } else {
+                Err(Refusal::invalid(FIELD, MeetingFault::Unknown).into())
             };
         };
         let (mut record, author) = self.own_meeting(tx, by, id)?;
@@ -196,9 +199,10 @@ impl Ledger {
 
     /// Fails if the minutes of a meeting name the last closing of a vote, which must therefore stay the last.
     pub(crate) fn check_is_not_minuted(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<(), CommandError> {
-        match self.meeting_of_item(tx, no)?.is_some_and(|it| it.meeting.minutes.is_some()) {
-            true => Err(MeetingFault::Over.violation().into()),
-            false => Ok(()),
+        if self.meeting_of_item(tx, no)?.is_some_and(|it| it.meeting.minutes.is_some()) {
+            Err(MeetingFault::Over.violation().into())
+        } else {
+            Ok(())
         }
     }
 

@@ -166,9 +166,10 @@ impl LogSignatures {
     /// Fails if an act is not signed with this key, or another event has a signature.
     pub fn check(&mut self, entry: &MeetingEntry, key: Option<&PublicKey>) -> Result<(), LogFault> {
         self.entries = self.entries.saturating_add(1);
-        let is_valid = match entry.event.is_act() {
-            true => key.and_then(|key| self.verify(entry, key)).is_some(),
-            false => entry.statement.is_none() && key.is_none(),
+        let is_valid = if entry.event.is_act() {
+            key.and_then(|key| self.verify(entry, key)).is_some()
+        } else {
+            entry.statement.is_none() && key.is_none()
         };
         let (number, fault) = (self.entries, MeetingFault::Signature);
         is_valid.then_some(()).ok_or(LogFault { number, fault })

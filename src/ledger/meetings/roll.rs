@@ -55,10 +55,7 @@ impl Attendee {
             return Err(MeetingFault::Misplaced);
         }
         self.times.push(at);
-        match is_present {
-            true => self.count_change(),
-            false => Ok(()),
-        }
+        if is_present { self.count_change() } else { Ok(()) }
     }
 }
 

@@ -354,10 +354,7 @@ impl Meeting {
     pub fn shortest_vote_s(&self, policy: &Policy, is_noticed: bool) -> u64 {
         let (last_call_s, period_s) = (self.basis.rules.last_call_s.into(), policy.voting_period_min_s);
         let is_early = |notice: &Notice| notice.at.plus_s(period_s) <= self.plan.starts_at;
-        match is_noticed && self.notice.as_ref().is_some_and(is_early) {
-            true => last_call_s,
-            false => period_s.max(last_call_s),
-        }
+        if is_noticed && self.notice.as_ref().is_some_and(is_early) { last_call_s } else { period_s.max(last_call_s) }
     }
 
     /// Returns the end of a last call that begins `at` this time, in a vote that cannot end before `earliest`.

@@ -166,10 +166,7 @@ pub fn meetings(
     let end = after.map(Meeting::key).or_else(|| key::after_prefix(&prefix));
     archive.scan(Table::Meetings, &prefix, end.as_deref(), ScanOrder::Descending, &mut |_, row| {
         found.push(MeetingRecord::decode(row));
-        match found.len() < limit {
-            true => ControlFlow::Continue(()),
-            false => ControlFlow::Break(()),
-        }
+        if found.len() < limit { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     })?;
     found.into_iter().collect()
 }

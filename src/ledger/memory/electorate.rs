@@ -100,10 +100,7 @@ impl Transaction<'_> {
             let middle = low.midpoint(high);
             let part = self.part::<ElectorateRecord>(proposal.no, middle)?;
             let first = part.as_ref().and_then(|part| part.first());
-            match first.is_some_and(|first| first.id <= *agent) {
-                true => low = middle,
-                false => high = middle,
-            }
+            if first.is_some_and(|first| first.id <= *agent) { low = middle } else { high = middle }
         }
         let part = self.part::<ElectorateRecord>(proposal.no, low)?.unwrap_or_default();
         let before = to_usize(low).saturating_mul(PART_LEN);

@@ -125,9 +125,10 @@ impl Poll {
     }
 
     fn set_missing(&mut self, index: ElectorIndex, is_missing: bool) {
-        let power = match self.method == Method::Quadratic {
-            true => Ppb::sqrt_of(self.voting_rights.credits(index)),
-            false => self.voting_rights.power(index),
+        let power = if self.method == Method::Quadratic {
+            Ppb::sqrt_of(self.voting_rights.credits(index))
+        } else {
+            self.voting_rights.power(index)
         };
         weigh(&mut self.missing, power, is_missing);
     }

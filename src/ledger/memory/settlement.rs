@@ -64,10 +64,7 @@ impl Ledger {
     }
 
     fn chores_per_entry(&self) -> usize {
-        match self.core.level.supports_large_electorates() {
-            true => CHORES_PER_ENTRY_MAX,
-            false => usize::MAX,
-        }
+        if self.core.level.supports_large_electorates() { CHORES_PER_ENTRY_MAX } else { usize::MAX }
     }
 
     /// Settles all final closings at once.

@@ -108,8 +108,5 @@ impl Signers {
 
 /// A signature expires at once if ledger time was set back to before its start.
 fn expiry(started: LedgerTime, now: LedgerTime) -> LedgerTime {
-    match started > now {
-        true => now,
-        false => started.plus_s(SIGNING_S_MAX),
-    }
+    if started > now { now } else { started.plus_s(SIGNING_S_MAX) }
 }

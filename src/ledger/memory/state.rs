@@ -76,10 +76,7 @@ impl Ledger {
 
     /// Returns the number of the ballot that is `count` positions after the ballot with the number `before`.
     pub(crate) fn ballot_number(&self, proposal: ProposalNo, before: u64, count: u64) -> u64 {
-        let restores = match proposal.0 <= self.core.proposals_restored {
-            true => self.core.restores,
-            false => 0,
-        };
+        let restores = if proposal.0 <= self.core.proposals_restored { self.core.restores } else { 0 };
         BALLOTS_LEFT_OUT.saturating_mul(restores.into()).saturating_add(position(before)).saturating_add(count)
     }
 }

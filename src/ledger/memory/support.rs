@@ -90,9 +90,10 @@ impl FrozenTerms {
             .filter(|_| matches!(policy.power, PowerSource::Equal | PowerSource::Record) && !policy.tally_closes)?;
         let hold_ms = self.counting.hold_s.map_or(u64::MAX, |hold_s| hold_s.saturating_mul(1_000));
         Some(SupportRule {
-            supporters: match changes_cluster {
-                true => (self.electorate_size / 2).saturating_add(1),
-                false => more_than_a_third(self.electorate_size),
+            supporters: if changes_cluster {
+                (self.electorate_size / 2).saturating_add(1)
+            } else {
+                more_than_a_third(self.electorate_size)
             },
             own_ballots: changes_cluster,
             is_short: self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster),

@@ -84,10 +84,7 @@ impl TallyRules<'_> {
 
     fn requirement(&self) -> Requirement {
         let first = self.policy.requirement(self.method, self.threshold, self.present);
-        match self.round >= FALLBACK_ROUND && self.can_be_undecided() {
-            true => first.or_lead(),
-            false => first,
-        }
+        if self.round >= FALLBACK_ROUND && self.can_be_undecided() { first.or_lead() } else { first }
     }
 }
 
@@ -231,9 +228,10 @@ impl Tally {
     /// Returns the outcome that the quorum and the threshold give if the round ended now, for methods with two sides.
     pub fn outcome(&self, rules: &TallyRules<'_>) -> Outcome {
         if rules.method == Method::KOfN {
-            return match self.heads_of(Choice::For) >= rules.quorum_required {
-                true => Outcome::Approved,
-                false => Outcome::Rejected,
+            return if self.heads_of(Choice::For) >= rules.quorum_required {
+                Outcome::Approved
+            } else {
+                Outcome::Rejected
             };
         }
         if let Some(outcome) = self.outcome_without_sides(rules) {
@@ -275,9 +273,10 @@ impl Tally {
         let favour = self.power_of(Choice::For);
         let against = self.against(rules, opposed);
         let is_reached = rules.threshold.is_reached_by(against, self.denominator(rules, opposed));
-        match against > favour && (is_reached || rules.round >= FALLBACK_ROUND) {
-            true => TallyVerdict::Rejected,
-            false => TallyVerdict::Undecided,
+        if against > favour && (is_reached || rules.round >= FALLBACK_ROUND) {
+            TallyVerdict::Rejected
+        } else {
+            TallyVerdict::Undecided
         }
     }
 

@@ -263,10 +263,7 @@ impl Ledger {
         snapshot: LedgerTime,
     ) -> Result<(), ArchiveError> {
         let restarted = tx.time.plus_s(OBJECTION_S);
-        self.change_objections(tx, |until| match until >= snapshot {
-            true => restarted,
-            false => until,
-        })
+        self.change_objections(tx, |until| if until >= snapshot { restarted } else { until })
     }
 
     fn change_objections(

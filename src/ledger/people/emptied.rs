@@ -76,10 +76,7 @@ fn has_proposals(tx: &Transaction<'_>, space: &SpaceId) -> Result<bool, ArchiveE
             Ok(ProposalSpace(of)) => found = of == *space,
             Err(error) => fault = Err(error),
         }
-        match found || fault.is_err() {
-            true => ControlFlow::Break(()),
-            false => ControlFlow::Continue(()),
-        }
+        if found || fault.is_err() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
     let order = ScanOrder::Descending;
     tx.archive.scan(Table::ProposalSpaces, &[], None, order, &mut visit)?;

@@ -68,11 +68,8 @@ impl KeyStatements {
             proved: proved.signature().to_vec(),
         };
         let written = together.statements(&key.key.public_key().kid());
-        match written == (key.attestation.clone(), key.proof.clone()) {
-            true => together,
-            // Another program has encoded a statement differently, so the statements must be stored as they are.
-            false => apart(),
-        }
+        // If another program has encoded a statement differently, the statements must be stored as they are.
+        if written == (key.attestation.clone(), key.proof.clone()) { together } else { apart() }
     }
 
     /// Both statements, byte for byte as they were submitted.

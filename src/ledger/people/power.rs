@@ -178,10 +178,7 @@ impl Ledger {
                 power,
                 zero,
                 credits: agent.weight_in_votes().saturating_mul(policy.credits_per_weight),
-                delegate: match document.is_approval() {
-                    true => None,
-                    false => delegate(agent, document.kind),
-                },
+                delegate: if document.is_approval() { None } else { delegate(agent, document.kind) },
             }
         });
         Ok(ElectorateRecord { electors: electors.collect() })

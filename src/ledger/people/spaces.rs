@@ -235,9 +235,10 @@ impl Ledger {
         let is_itself = |subject: &Subject| matches!(subject, Subject::Agent(agent) if agent == id);
         let is_for_itself = !subjects.is_empty() && subjects.iter().all(is_itself);
         let reads = |agent: &AgentSummary| agent.role == Role::Reader;
-        match !is_for_itself && self.agents.get(id).is_some_and(reads) {
-            true => Err(forbidden(by, Reason::ActAsReader)),
-            false => Ok(()),
+        if !is_for_itself && self.agents.get(id).is_some_and(reads) {
+            Err(forbidden(by, Reason::ActAsReader))
+        } else {
+            Ok(())
         }
     }
 
@@ -326,9 +327,10 @@ impl Ledger {
     /// Refuses new members and proposals from the order to delete a space on.
     pub(crate) fn check_is_open(&self, space: &SpaceRecord) -> Result<(), Refusal> {
         let order = self.erasures.open_for(&ErasureSubject::Space(space.id.clone()));
-        match space.is_deleted || order.is_some() {
-            true => Err(Refusal::violation("space", DeletionFault::Closed.into())),
-            false => Ok(()),
+        if space.is_deleted || order.is_some() {
+            Err(Refusal::violation("space", DeletionFault::Closed.into()))
+        } else {
+            Ok(())
         }
     }
 
@@ -390,10 +392,7 @@ impl Ledger {
 
     pub(crate) fn counted_bytes(&self, jws_len: usize, reason_len: usize, hides_answers: bool) -> usize {
         let reason_len = self.core.level.size_of_reason(reason_len, hides_answers);
-        let statement_len = match hides_answers {
-            true => HIDDEN_BALLOT_BYTES,
-            false => jws_len,
-        };
+        let statement_len = if hides_answers { HIDDEN_BALLOT_BYTES } else { jws_len };
         statement_len.saturating_add(reason_len)
     }
 }
@@ -419,10 +418,7 @@ impl SpaceRecord {
     /// Returns the number of ballots on the day of `now`. Only the number for the day of the last ballot is stored, so
     /// the result is 0 for all other days.
     pub const fn ballots_on_day_of(&self, now: LedgerTime) -> u32 {
-        match self.day == day(now) {
-            true => self.ballots,
-            false => 0,
-        }
+        if self.day == day(now) { self.ballots } else { 0 }
     }
 
     /// Adds a ballot.

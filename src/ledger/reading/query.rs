@@ -265,9 +265,10 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
     let schedule = ScheduleRecord::read(archive, &key::proposal(record.no))?;
     let is_hidden = HiddenRounds::of(archive, record.no)?.is_some();
     // Once voting has opened, the settings matter here only for a series.
-    let settings = match record.frozen.is_none() || schedule.is_some() {
-        true => <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?,
-        false => None,
+    let settings = if record.frozen.is_none() || schedule.is_some() {
+        <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?
+    } else {
+        None
     };
     let settings = settings.unwrap_or_default();
     let (is_secret, counting) = match &record.frozen {
@@ -281,9 +282,10 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
     };
     Ok(ProposalView {
         lacking_support: lacking_support(archive, &record)?,
-        truth: match record.is_verified || record.is_second {
-            true => TruthRecord::read(archive, &key::proposal(record.no))?,
-            false => None,
+        truth: if record.is_verified || record.is_second {
+            TruthRecord::read(archive, &key::proposal(record.no))?
+        } else {
+            None
         },
         deleted_ballots,
         record,
@@ -325,9 +327,10 @@ fn winners(archive: &dyn Archive, record: &ProposalRecord) -> Result<(Winners<Op
         return Ok(Default::default());
     };
     let result = FullResult::kept(result);
-    let run_off = match frozen.is_some_and(|frozen| frozen.counting.later.majority.is_some()) {
-        true => result.run_off(),
-        false => Ok(Vec::new()),
+    let run_off = if frozen.is_some_and(|frozen| frozen.counting.later.majority.is_some()) {
+        result.run_off()
+    } else {
+        Ok(Vec::new())
     };
     let winners = result.winners(closed.winner.as_ref()).and_then(|winners| Ok((winners, run_off?)));
     winners.map_err(|error| ArchiveError { reason: format!("the result of {}: {error}", record.no) })

@@ -165,9 +165,10 @@ impl Archive for Visible {
         let mut answer_filter = self.answer_filter();
         let shows_all = self.shows_all(table)?;
         // All rows of events are shown, since the votes of several spaces can share one.
-        let indexed_spaces = match INDEXED.contains(&table) && table != Table::Events {
-            true => self.read_access.indexed_spaces(&*self.archive)?,
-            false => None,
+        let indexed_spaces = if INDEXED.contains(&table) && table != Table::Events {
+            self.read_access.indexed_spaces(&*self.archive)?
+        } else {
+            None
         };
         while to.as_ref().is_none_or(|to| from < *to) {
             let (mut fault, mut hidden_space) = (None, None);

@@ -69,9 +69,10 @@ impl Recounted {
 
     /// Returns the result that a statement should name. A round that was counted before its cancellation keeps its result.
     pub fn result_for(&self, statement: &Statement) -> FullResult {
-        match statement.outcome == Outcome::Cancelled && statement.result != self.result().digest() {
-            true => self.counted.cancelled(&self.terms.frozen),
-            false => self.result().clone(),
+        if statement.outcome == Outcome::Cancelled && statement.result != self.result().digest() {
+            self.counted.cancelled(&self.terms.frozen)
+        } else {
+            self.result().clone()
         }
     }
 

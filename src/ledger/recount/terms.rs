@@ -61,10 +61,7 @@ impl Document {
     /// Returns the counting settings that apply to a vote with this tally version. The earlier versions ignore them,
     /// since a document from below level 3 can have anything in their place.
     pub fn counting_in(&self, tally_version: u32) -> CountingSettings {
-        match tally_version >= SETTINGS_TALLY_VERSION {
-            true => self.counting(),
-            false => CountingSettings::default(),
-        }
+        if tally_version >= SETTINGS_TALLY_VERSION { self.counting() } else { CountingSettings::default() }
     }
 }
 

@@ -78,10 +78,7 @@ impl MeetingRules {
             },
             quorum_minimum: Ratio::per_mille(0),
             quorum_heads_min: 0,
-            power: match self.weighted {
-                true => PowerSource::Weight,
-                false => PowerSource::Equal,
-            },
+            power: if self.weighted { PowerSource::Weight } else { PowerSource::Equal },
             early_close: EarlyClose::Never,
             tally_closes: false,
             max_rounds: 1,

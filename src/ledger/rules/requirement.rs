@@ -58,10 +58,8 @@ impl Requirement {
         if needs_lead && of == ShareBase::ForAndAgainst && !share.exceeds_half() {
             return Self::plain(ShareComparison::MoreThan, Ratio::HALF, of);
         }
-        let comparison = match share == Ratio::per_mille(0) {
-            true => ShareComparison::MoreThan,
-            false => ShareComparison::AtLeast,
-        };
+        let comparison =
+            if share == Ratio::per_mille(0) { ShareComparison::MoreThan } else { ShareComparison::AtLeast };
         Self { comparison, share, of, lead: needs_lead.then_some(LeadRule::Needed) }
     }
 
@@ -70,9 +68,10 @@ impl Requirement {
     pub fn or_lead(self) -> Self {
         let is_half_too_little = self.share == Ratio::HALF && self.comparison == ShareComparison::MoreThan;
         let is_above_half = self.share.exceeds_half() && self.share.is_short();
-        match is_half_too_little || is_above_half || self.lead == Some(LeadRule::Needed) {
-            true => Self::plain(ShareComparison::MoreThan, Ratio::HALF, ShareBase::ForAndAgainst),
-            false => Self { lead: Some(LeadRule::Enough), ..self },
+        if is_half_too_little || is_above_half || self.lead == Some(LeadRule::Needed) {
+            Self::plain(ShareComparison::MoreThan, Ratio::HALF, ShareBase::ForAndAgainst)
+        } else {
+            Self { lead: Some(LeadRule::Enough), ..self }
         }
     }
 
@@ -99,9 +98,10 @@ impl Requirement {
 
 impl PresentRule {
     pub fn requirement(self, threshold: Ratio, tie: Tie) -> Requirement {
-        match self == Self::MoreThanHalf && threshold == Ratio::HALF {
-            true => Requirement::plain(ShareComparison::MoreThan, threshold, ShareBase::Present),
-            false => Requirement::new(threshold, ShareBase::Present, tie),
+        if self == Self::MoreThanHalf && threshold == Ratio::HALF {
+            Requirement::plain(ShareComparison::MoreThan, threshold, ShareBase::Present)
+        } else {
+            Requirement::new(threshold, ShareBase::Present, tie)
         }
     }
 }

@@ -37,10 +37,7 @@ impl TierSet {
     /// Checks that the tiers fit each other and the field.
     pub(crate) fn check(&self) -> Result<(), Refusal> {
         let is_for_approvals = self.rule.is_some();
-        let parents: &[&str] = match is_for_approvals {
-            true => &["content.action."],
-            false => &["content.", "impact."],
-        };
+        let parents: &[&str] = if is_for_approvals { &["content.action."] } else { &["content.", "impact."] };
         if !parents.iter().any(|it| self.field.0.starts_with(it)) {
             return Err(Refusal::invalid("field", TierFault::Field));
         }
@@ -100,9 +97,10 @@ impl TierSet {
 
 /// Checks the share of a vote against that an absent elector counts as.
 pub(crate) fn check_absent_share(field: &str, share: Ratio) -> Result<(), Refusal> {
-    match share > Ratio::per_mille(0) && share.is_short() {
-        true => Ok(()),
-        false => Err(Refusal::invalid(field, StandingFault::AbsentShare)),
+    if share > Ratio::per_mille(0) && share.is_short() {
+        Ok(())
+    } else {
+        Err(Refusal::invalid(field, StandingFault::AbsentShare))
     }
 }
 

@@ -148,9 +148,10 @@ impl Ledger {
             let keys = self.key_stock.keys.values();
             let due = keys.filter(|it| self.next_step_of(it, makers).is_some_and(|at| at <= tx.time));
             for joint_key in due.cloned().collect::<Vec<_>>() {
-                match joint_key.is_used() {
-                    true => self.begin_resharing(tx, makers, joint_key),
-                    false => self.advance_key(tx, makers, joint_key),
+                if joint_key.is_used() {
+                    self.begin_resharing(tx, makers, joint_key)
+                } else {
+                    self.advance_key(tx, makers, joint_key)
                 }
             }
             if self.needs_new_key() {
@@ -201,10 +202,7 @@ impl Ledger {
             cluster: self.trust.cluster_id,
             incarnation: makers.incarnation,
             epoch: makers.epoch,
-            number: match is_for_signing {
-                true => number | JointKeyId::FOR_SIGNING,
-                false => number,
-            },
+            number: if is_for_signing { number | JointKeyId::FOR_SIGNING } else { number },
             committee,
         };
         let joint_key = JointKeyRecord::begin(id, makers.seats.quorum(), previous, tx.time);

@@ -130,10 +130,7 @@ impl Format for (&BallotSettings, &BallotRequest) {
             BallotRequest::Registration(_) => decided.is_approved(),
             BallotRequest::Vote(vote) => ballot_of(vote, decided).is_ok(),
         };
-        match has_message {
-            true => Start::Certificate,
-            false => Start::Never,
-        }
+        if has_message { Start::Certificate } else { Start::Never }
     }
 
     fn message(&self, decided: &Decided, key: Option<&PublicKey>) -> Result<Message, Refusal> {

@@ -126,10 +126,7 @@ impl SignerDecision {
     /// Fails unless the proposal is approved, and has as many votes as the signer needs.
     pub(crate) fn check_approved(&self) -> Result<(), CommandError> {
         let (need, found) = self.votes;
-        match self.decided.is_approved() {
-            true => Ok(()),
-            false => Err(refuse(SignerFault::NoSupport { need, found })),
-        }
+        if self.decided.is_approved() { Ok(()) } else { Err(refuse(SignerFault::NoSupport { need, found })) }
     }
 
     /// Returns the rules for the request, or fails if the proposal is no request.
@@ -139,10 +136,7 @@ impl SignerDecision {
     }
 
     pub(crate) fn start(&self) -> Result<Start, CommandError> {
-        Ok(match self.decided.statement.is_decisive() {
-            true => self.format()?.start(&self.decided),
-            false => Start::Never,
-        })
+        Ok(if self.decided.statement.is_decisive() { self.format()?.start(&self.decided) } else { Start::Never })
     }
 
     pub(crate) fn has_owner_keys(&self) -> bool {

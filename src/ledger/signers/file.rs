@@ -48,9 +48,10 @@ impl Format for (&FileSettings, &FileRequest) {
             return Err(Refusal::invalid("namespace", fault));
         }
         let name = &request.name;
-        match (1..=FILE_NAME_LEN_MAX).contains(&name.len()) && !name.contains(char::is_control) {
-            true => Ok(()),
-            false => Err(Refusal::invalid("name", FormatFault::FileName)),
+        if (1..=FILE_NAME_LEN_MAX).contains(&name.len()) && !name.contains(char::is_control) {
+            Ok(())
+        } else {
+            Err(Refusal::invalid("name", FormatFault::FileName))
         }
     }
 

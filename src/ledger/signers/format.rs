@@ -37,10 +37,7 @@ pub(crate) trait Format {
 
     /// Returns when the signing begins. The ledger asks this only for closings that decide the proposal.
     fn start(&self, decided: &Decided) -> Start {
-        match decided.is_approved() {
-            true => Start::Execute,
-            false => Start::Never,
-        }
+        if decided.is_approved() { Start::Execute } else { Start::Never }
     }
 
     /// Builds the message. `key` is the signer's Ed25519 key, unless the seats sign as owners.
@@ -108,9 +105,10 @@ pub enum Message {
 }
 
 pub(super) fn check_lifetime(field: &str, lifetime_s: u32, max_s: u32) -> Result<(), Refusal> {
-    match (1..=max_s).contains(&lifetime_s) {
-        true => Ok(()),
-        false => Err(Refusal::invalid(field, SignerFault::Lifetime { max_s })),
+    if (1..=max_s).contains(&lifetime_s) {
+        Ok(())
+    } else {
+        Err(Refusal::invalid(field, SignerFault::Lifetime { max_s }))
     }
 }
 

@@ -261,12 +261,11 @@ impl Ledger {
         };
         let seats = self.committee.as_ref().map(|it| it.seats.as_slice());
         let found = signer.owners_among(seats.unwrap_or_default(), owners);
-        match found < usize::from(*threshold) {
-            true => {
-                let need = *threshold;
-                Err(refuse(SignerFault::TooFewOwners { need, found }))
-            }
-            false => Ok(()),
+        if found < usize::from(*threshold) {
+            let need = *threshold;
+            Err(refuse(SignerFault::TooFewOwners { need, found }))
+        } else {
+            Ok(())
         }
     }
 

@@ -113,10 +113,7 @@ impl SafeRequest {
         let is_valid = count <= SAFE_OWNERS_MAX
             && (1..=count).contains(&self.threshold.into())
             && BTreeSet::from_iter(&self.owners).len() == count;
-        match is_valid {
-            true => Ok(()),
-            false => Err(Refusal::invalid("owners", FormatFault::Owners)),
-        }
+        if is_valid { Ok(()) } else { Err(Refusal::invalid("owners", FormatFault::Owners)) }
     }
 
     fn check_action(&self) -> Result<(), Refusal> {
@@ -155,9 +152,10 @@ impl SafeRequest {
         if gives_control && level.guards_safe_owners() {
             return Err(Refusal::invalid("change_owners", FormatFault::OthersPayAlone { others }));
         }
-        match (min.into()..=max).contains(&after.threshold.into()) {
-            true => Ok(()),
-            false => Err(Refusal::invalid("change_owners", FormatFault::Threshold { min, max })),
+        if (min.into()..=max).contains(&after.threshold.into()) {
+            Ok(())
+        } else {
+            Err(Refusal::invalid("change_owners", FormatFault::Threshold { min, max }))
         }
     }
 }

@@ -21,10 +21,7 @@ pub const REJOIN_MS: u64 = 10_000;
 impl SigningSessions {
     /// Returns the sessions for the shares with this number. New shares start over.
     pub(crate) fn with_key(self, key: u64) -> Self {
-        match self.key == key {
-            true => self,
-            false => Self { key, ..Self::default() },
-        }
+        if self.key == key { self } else { Self { key, ..Self::default() } }
     }
 
     pub(crate) fn steps_of(&self, seat: SeatNo) -> u32 {

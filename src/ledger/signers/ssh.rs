@@ -41,9 +41,10 @@ pub struct SshRequest {
 /// Checks a login or a namespace. OpenSSH reads commas, spaces and wildcards in them as lists and patterns.
 pub(super) fn check_ssh_name(field: &str, name: &str) -> Result<(), Refusal> {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"._-@".contains(&byte);
-    match (1..=SSH_NAME_LEN_MAX).contains(&name.len()) && name.bytes().all(is_allowed) {
-        true => Ok(()),
-        false => Err(Refusal::invalid(field, FormatFault::SshName)),
+    if (1..=SSH_NAME_LEN_MAX).contains(&name.len()) && name.bytes().all(is_allowed) {
+        Ok(())
+    } else {
+        Err(Refusal::invalid(field, FormatFault::SshName))
     }
 }
 

@@ -57,13 +57,14 @@ impl SignerSubject {
             let subject = from_slice_strict(text.as_bytes(), JsonLimits::default());
             subject.map_err(|error| Refusal::invalid(field, error))
         };
-        let subject = match document.is_approval() {
-            true => read("content.action", Approval::read(&document.content)?.action.get()),
+        let subject = if document.is_approval() {
+            read("content.action", Approval::read(&document.content)?.action.get())
+        } else {
             // The content of a body's vote also has the fields of the parent's proposal.
-            false => match BodyVote::named_in(&document.content) {
+            match BodyVote::named_in(&document.content) {
                 Some(vote) => Ok(Self::Sign(SignatureRequest::Ballot(BallotRequest::Vote(vote.into())))),
                 None => read("content", &document.content),
-            },
+            }
         };
         Ok(Some((named, subject?)))
     }
@@ -84,10 +85,7 @@ impl SignerSubject {
             (Self::Sign(request), Some(present)) => {
                 let format = present.kind.format(request)?;
                 format.check(document)?;
-                match format.reports_outcome() {
-                    true => (present, Question::Outcome),
-                    false => (present, Question::Consent),
-                }
+                if format.reports_outcome() { (present, Question::Outcome) } else { (present, Question::Consent) }
             }
             (_, Some(present)) => (present, Question::Consent),
         };

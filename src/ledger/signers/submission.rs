@@ -76,9 +76,10 @@ pub(super) fn check_new_name(archive: &dyn Archive, space: Option<&SpaceId>, nam
     if name.as_str() == DECISIONS_SIGNER || signer(archive, space, name)?.is_some() {
         return Err(refuse(SignerFault::Exists(name.clone())));
     }
-    match signers(archive, space)?.len() < SIGNERS_MAX {
-        true => Ok(()),
-        false => Err(refuse(SignerFault::TooMany { max: SIGNERS_MAX })),
+    if signers(archive, space)?.len() < SIGNERS_MAX {
+        Ok(())
+    } else {
+        Err(refuse(SignerFault::TooMany { max: SIGNERS_MAX }))
     }
 }
 
@@ -96,10 +97,7 @@ impl Ledger {
             return Err(refuse(SignerFault::NotAllowed));
         }
         let seats = self.committee.as_ref().map_or(0, |it| it.seats.len());
-        match seats < KEY_SEATS_MIN.into() {
-            true => Err(refuse(SignerFault::NeedsSeats { min: KEY_SEATS_MIN })),
-            false => Ok(()),
-        }
+        if seats < KEY_SEATS_MIN.into() { Err(refuse(SignerFault::NeedsSeats { min: KEY_SEATS_MIN })) } else { Ok(()) }
     }
 
     /// Checks a new proposal if it is about a signer.
@@ -205,10 +203,7 @@ impl Ledger {
         let is_requester = |id: &AgentId| document.is_approval() && *author == Principal::Agent(id.clone());
         let people = definition.people.iter();
         let voters = people.filter(|id| self.can_vote_for_signer(id) && !is_requester(id));
-        match voters.eq(asked) {
-            true => Ok(()),
-            false => Err(Refusal::invalid("electorate", SignerFault::OtherElectors)),
-        }
+        if voters.eq(asked) { Ok(()) } else { Err(Refusal::invalid("electorate", SignerFault::OtherElectors)) }
     }
 }
 

@@ -65,9 +65,10 @@ impl EventReader {
         let (mut reader, mut fault) = (Self { from, limit, events: Vec::new(), next: from }, Ok(()));
         scan(&mut |row_key, value| {
             fault = reader.add(row_key, value);
-            match fault.is_ok() && reader.events.len() < limit {
-                true => ControlFlow::Continue(()),
-                false => ControlFlow::Break(()),
+            if fault.is_ok() && reader.events.len() < limit {
+                ControlFlow::Continue(())
+            } else {
+                ControlFlow::Break(())
             }
         })?;
         fault.map(|()| reader)

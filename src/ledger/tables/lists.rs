@@ -82,10 +82,7 @@ impl Transaction<'_> {
         items: &[L::Item],
         level: Level,
     ) -> Result<(), ArchiveError> {
-        let len = match level.supports_large_electorates() {
-            true => PART_LEN,
-            false => items.len().max(1),
-        };
+        let len = if level.supports_large_electorates() { PART_LEN } else { items.len().max(1) };
         let mut next = 0;
         for part in items.chunks(len) {
             self.put(key::part(no, next), &L::of(part.to_vec()));

@@ -132,10 +132,7 @@ impl IndexedRange {
         let mut keys = Vec::new();
         let mut visit = |found: &[u8], _: &[u8]| {
             keys.extend(found.strip_prefix(&*prefix).map(<[u8]>::to_vec));
-            match keys.len() < limit {
-                true => ControlFlow::Continue(()),
-                false => ControlFlow::Break(()),
-            }
+            if keys.len() < limit { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         };
         archive.scan(Table::SpaceIndex, &from, to.as_deref(), self.order, &mut visit)?;
         Ok(keys)

@@ -370,10 +370,7 @@ fn requests_are_approved_and_used_only_with_enough_valid_approvals() {
                 world.tick_at(world.now + MONTH_S * 1_000);
                 world.tick_at(world.now + INCLUSION_GRACE_MS + 1);
                 let signed = approvers.iter().filter(|it| it.yes.is_some()).count();
-                let ended = match signed < need {
-                    true => Status::Rejected,
-                    false => Status::Cancelled,
-                };
+                let ended = if signed < need { Status::Rejected } else { Status::Cancelled };
                 prop_assert_eq!(world.status(no), ended);
             }
             Ok(())

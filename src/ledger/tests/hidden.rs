@@ -181,10 +181,7 @@ fn shown(method: &Value, answers: &[usize], ends: bool) -> Vec<(Table, Vec<u8>, 
     let no = propose(&mut world, method.clone());
     let sides = ["for", "against", "abstain"];
     let options = ["tea", "milk", "abstain"];
-    let words = match method["options"].is_null() {
-        true => sides,
-        false => options,
-    };
+    let words = if method["options"].is_null() { sides } else { options };
     for (voter, answer) in (1..).zip(answers) {
         let said = |n: usize| words[n % 3];
         for (jti, said) in [("one", said(*answer)), ("two", said(answer + 1))] {

@@ -259,10 +259,7 @@ fn a_ballot_that_was_hidden_during_the_hold_contests_the_closing() {
     let mut verifier = query::BallotVerifier::new(Signatures::default());
     for (voter, ballot, is_omitted) in in_time.into_iter().chain(late) {
         let found = query::inclusion(&world.tables, &world.genesis, &ballot.jws, closed_at, &mut verifier);
-        let expected = match is_omitted {
-            true => Inclusion::Omitted(Ordinal(1)),
-            false => Inclusion::NeverCounts,
-        };
+        let expected = if is_omitted { Inclusion::Omitted(Ordinal(1)) } else { Inclusion::NeverCounts };
         assert_eq!(found.unwrap(), expected, "a{voter}");
         let signed = recount.read(&ballot.jws).unwrap();
         let offline = recount.omits(&signed, &secret(voter).public(), closed_at);

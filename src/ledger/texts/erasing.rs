@@ -151,10 +151,8 @@ impl Ledger {
                     None => 0,
                     Some(ballot) => {
                         is_complete = self.is_decided(tx, vote.proposal)?;
-                        let erased = match is_complete || progress.is_repeated {
-                            true => self.erase_reason(tx, vote, &ballot)?,
-                            false => 0,
-                        };
+                        let erased =
+                            if is_complete || progress.is_repeated { self.erase_reason(tx, vote, &ballot)? } else { 0 };
                         if is_complete {
                             self.forget_reason(tx, vote, ballot)?;
                         }
@@ -181,10 +179,7 @@ impl Ledger {
                 let no = proposal_of(row_key);
                 is_complete =
                     (progress.is_repeated || self.is_decided(tx, no)?) && signer_defined_by(tx, no)?.is_none();
-                match is_complete {
-                    true => self.erase_document(tx, no)?,
-                    false => 0,
-                }
+                if is_complete { self.erase_document(tx, no)? } else { 0 }
             }
             ErasureStage::SearchOfOverrides => 0,
             ErasureStage::OverrideEvents => {
@@ -348,18 +343,12 @@ pub(crate) fn rows_after(
     after: &[u8],
     limit: usize,
 ) -> Result<Vec<Vec<u8>>, ArchiveError> {
-    let from = match after.is_empty() {
-        true => prefix.to_vec(),
-        false => [after, &[0]].concat(),
-    };
+    let from = if after.is_empty() { prefix.to_vec() } else { [after, &[0]].concat() };
     let end = key::after_prefix(prefix);
     let mut rows = Vec::new();
     let mut visit = |row_key: &[u8], _: &[u8]| {
         rows.push(row_key.to_vec());
-        match rows.len() < limit {
-            true => ControlFlow::Continue(()),
-            false => ControlFlow::Break(()),
-        }
+        if rows.len() < limit { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     };
     let order = ScanOrder::Ascending;
     archive.scan(table, &from, end.as_deref(), order, &mut visit)?;

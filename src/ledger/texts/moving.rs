@@ -43,10 +43,7 @@ impl Ledger {
 /// Copies the reasons of some ballots. Returns the key of the last ballot, or `None` if there are no more.
 fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
     // The smallest key after `after`.
-    let from = match after.is_empty() {
-        true => Vec::new(),
-        false => [after, &[0]].concat(),
-    };
+    let from = if after.is_empty() { Vec::new() } else { [after, &[0]].concat() };
     let (mut reasons, mut last, mut rows) = (Vec::new(), None, 0);
     let mut fault = Ok(());
     let mut visit = |row_key: &[u8], value: &[u8]| {
@@ -56,10 +53,7 @@ fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>
         }
         last = Some(row_key.to_vec());
         rows = usize::saturating_add(rows, 1);
-        match rows < ROWS_PER_ENTRY && fault.is_ok() {
-            true => ControlFlow::Continue(()),
-            false => ControlFlow::Break(()),
-        }
+        if rows < ROWS_PER_ENTRY && fault.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     };
     tx.archive.scan(Table::Ballots, &from, None, ScanOrder::Ascending, &mut visit)?;
     fault?;

@@ -84,10 +84,7 @@ pub(crate) fn owned_space<O: Operation>(
 ) -> Result<Option<SpaceId>, CommandError> {
     let found = ledger.spaces.named(name).map(|space| space.id.clone());
     let is_known = found.is_some() || name.as_str() == DEFAULT_SPACE;
-    let about = match is_known {
-        true => PermissionSubject::Space(found.as_ref()),
-        false => PermissionSubject::Nothing,
-    };
+    let about = if is_known { PermissionSubject::Space(found.as_ref()) } else { PermissionSubject::Nothing };
     O::admit(ledger, tx, caller, about, refused)?;
     if !is_known {
         return Err(unknown(name).into());
@@ -100,10 +97,7 @@ pub(crate) fn owned_space<O: Operation>(
 
 pub(crate) fn check_days(days: u32) -> Result<(), Refusal> {
     let (found, least, most) = (days.into(), DAYS_MIN.into(), u64::from(u32::MAX));
-    match days < DAYS_MIN {
-        true => Err(Refusal::invalid("days", Reason::Figure { found, least, most })),
-        false => Ok(()),
-    }
+    if days < DAYS_MIN { Err(Refusal::invalid("days", Reason::Figure { found, least, most })) } else { Ok(()) }
 }
 
 impl Ledger {

@@ -340,18 +340,20 @@ impl Backend for NodeBackend {
         async move {
             let (own, id) = (self.raft.id(), node_id(node)?);
             let member = member.map_or(Ok(own), node_id)?;
-            match member == own || (id != own && self.reports.votes(own)) {
-                true => self.reports.trust(id, member).await,
-                false => self.change(token, AdminCommand::Trust { id: node.0, member: member.get() }).await,
+            if member == own || (id != own && self.reports.votes(own)) {
+                self.reports.trust(id, member).await
+            } else {
+                self.change(token, AdminCommand::Trust { id: node.0, member: member.get() }).await
             }
         }
         .boxed()
     }
 
     fn hold_level(&self, token: Credential, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
-        match self.reports.may_give_orders(self.raft.id()) {
-            true => self.reports.hold(holds).boxed(),
-            false => self.change(token, AdminCommand::Hold { holds }).boxed(),
+        if self.reports.may_give_orders(self.raft.id()) {
+            self.reports.hold(holds).boxed()
+        } else {
+            self.change(token, AdminCommand::Hold { holds }).boxed()
         }
     }
 

@@ -103,10 +103,7 @@ impl Writes {
             return Err(SubmitError::FilesLost);
         }
         // Only the leader checks its free space: a follower has to store everything that the leader accepts.
-        match self.raft.is_leader() {
-            true => self.admission.check_space().map_err(to_submit_error),
-            false => Ok(()),
-        }
+        if self.raft.is_leader() { self.admission.check_space().map_err(to_submit_error) } else { Ok(()) }
     }
 
     async fn replicate(&self, encoded: Bytes, credential: Bytes) -> Result<(LogIndex, Answer), SubmitError> {

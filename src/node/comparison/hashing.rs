@@ -111,10 +111,7 @@ impl Comparisons {
                 thread::sleep(self.queue.pause(resumed.elapsed(), Instant::now()));
             }
             resumed = Instant::now();
-            match stop.is_cancelled() {
-                true => ControlFlow::Break(()),
-                false => ControlFlow::Continue(()),
-            }
+            if stop.is_cancelled() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
         };
         let Some(digest) = tables_digest(view, &mut rest)? else {
             return Ok(());

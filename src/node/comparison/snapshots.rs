@@ -122,10 +122,7 @@ impl Comparisons {
             let nodes = self.peers.nodes();
             let survey = self.survey(&nodes, Some(index), Urgency::Awaited).await?;
             answered_at.extend(survey.reports.keys().map(|node| (*node, Instant::now())));
-            let patience = match survey.is_complete {
-                true => STALLED_AFTER,
-                false => UNREACHABLE_AFTER,
-            };
+            let patience = if survey.is_complete { STALLED_AFTER } else { UNREACHABLE_AFTER };
             let needs_confirmation = survey.facts.compares && survey.facts.tolerates_liar();
             let verdict = match survey.committee().filter(|_| needs_confirmation) {
                 Some(committee) => {

@@ -106,10 +106,7 @@ impl NodeJob {
 
     /// Returns the job of a founding member. The voting ones have the lower numbers.
     pub const fn of_founder(id: u64, voters: u64) -> Self {
-        match id > voters {
-            true => Self::Witness,
-            false => Self::Voter,
-        }
+        if id > voters { Self::Witness } else { Self::Voter }
     }
 
     pub const fn name(self) -> &'static str {

@@ -139,10 +139,7 @@ impl FolderState {
 /// Returns the genesis document that belongs to a data folder in the folder `dir` of a node.
 pub fn genesis_of(dir: &Path, store: &Path, load: fn(&Path) -> Result<ConfiguredNode>) -> Result<Option<Genesis>> {
     let file = dir.join(CONFIG);
-    match file.try_exists()? {
-        true => load(&file)?.genesis().map(Some),
-        false => Ok(genesis_beside(store)),
-    }
+    if file.try_exists()? { load(&file)?.genesis().map(Some) } else { Ok(genesis_beside(store)) }
 }
 
 /// An abandoned node has taken its files along. Without the document, its log is reported as unread.

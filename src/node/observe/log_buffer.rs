@@ -87,9 +87,10 @@ impl SharedLines {
             let mut buffer = self.buffer();
             buffer.written += batch.len();
             let mut lost = 0;
-            match is_written {
-                true => lost = std::mem::take(&mut buffer.dropped),
-                false => buffer.dropped += batch.iter().filter(|byte| **byte == b'\n').count(),
+            if is_written {
+                lost = std::mem::take(&mut buffer.dropped)
+            } else {
+                buffer.dropped += batch.iter().filter(|byte| **byte == b'\n').count()
             }
             drop(buffer);
             self.written.notify_all();

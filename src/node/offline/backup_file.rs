@@ -64,9 +64,10 @@ impl BackupHead {
         let (file, mut stated) = (File::open(path)?, [0; 8]);
         let length = file.metadata()?.len().saturating_sub(TRAILER_BYTES);
         file.read_exact_at(&mut stated, length)?;
-        match u64::from_be_bytes(stated) == length {
-            true => BackupReader::new(file).map(|(_, head)| head),
-            false => Err(damaged()),
+        if u64::from_be_bytes(stated) == length {
+            BackupReader::new(file).map(|(_, head)| head)
+        } else {
+            Err(damaged())
         }
     }
 }
@@ -178,10 +179,7 @@ impl<R: Read> BackupReader<R> {
     fn check_trailer(&mut self) -> io::Result<()> {
         self.array::<8>()?;
         let digest: [u8; 32] = self.hasher.clone().finalize().into();
-        match self.array()? == digest && self.input.read(&mut [0])? == 0 {
-            true => Ok(()),
-            false => Err(damaged()),
-        }
+        if self.array()? == digest && self.input.read(&mut [0])? == 0 { Ok(()) } else { Err(damaged()) }
     }
 
     fn array<const N: usize>(&mut self) -> io::Result<[u8; N]> {

@@ -62,9 +62,10 @@ where
 {
     let throttle = CommitThrottle { input: input.fuse(), urgent, last_sent: None, unsent: None, learner_pause: None };
     stream::unfold((throttle, is_learner), |(mut throttle, is_learner)| async move {
-        let request = match is_learner() && throttle.unsent.is_none() {
-            true => throttle.next_for_learner().await?,
-            false => throttle.next_for_voter().await?,
+        let request = if is_learner() && throttle.unsent.is_none() {
+            throttle.next_for_learner().await?
+        } else {
+            throttle.next_for_voter().await?
         };
         Some((request, (throttle, is_learner)))
     })

@@ -16,10 +16,7 @@ pub(crate) struct LeaderClaims {
 impl LeaderClaims {
     /// Returns the claims with these ids, unless no log can have them all. `own` returns an id of this node's log.
     pub(super) fn with(&self, leader: RaftVote, ids: &[LogId], own: impl Fn(u64) -> Option<LogId>) -> Option<Self> {
-        let mut terms = match self.leader == Some(leader) {
-            true => self.terms.clone(),
-            false => BTreeMap::new(),
-        };
+        let mut terms = if self.leader == Some(leader) { self.terms.clone() } else { BTreeMap::new() };
         for id in ids {
             let (first, last) = terms.entry(id.leader_id.term).or_insert((id.index, id.index));
             (*first, *last) = (id.index.min(*first), id.index.max(*last));

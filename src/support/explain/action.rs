@@ -212,10 +212,7 @@ pub(crate) fn for_terminal(action: &Map<String, Value>) -> String {
 /// Returns a field's name, in quotes if it could be mistaken for a name with a value.
 pub fn named(name: &str) -> String {
     let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+~%=".contains(char);
-    match !name.is_empty() && name.chars().all(is_plain) {
-        true => escaped(name),
-        false => quoted(name),
-    }
+    if !name.is_empty() && name.chars().all(is_plain) { escaped(name) } else { quoted(name) }
 }
 
 /// Quotes an item of a list as for a shell. This shows where each item begins and ends.

@@ -100,10 +100,7 @@ fn parse_said(text: &str) -> Result<BallotAnswer, String> {
 }
 
 fn parse_rank(text: &str) -> Rank {
-    match text.contains('=') {
-        true => Rank::Equal(split(text, '=')),
-        false => Rank::One(text.trim().to_owned()),
-    }
+    if text.contains('=') { Rank::Equal(split(text, '=')) } else { Rank::One(text.trim().to_owned()) }
 }
 
 fn parse_credits<'t>(parts: impl Iterator<Item = &'t str>) -> Result<BallotAnswer, String> {

@@ -89,10 +89,7 @@ pub fn standing(approval: &ApprovalDetails) -> String {
         let refused = with_reasons(approval, &approval.refused_by);
         text.push_str(&format!("refused by {refused}\n"));
     }
-    let next = match has_enough(approval) {
-        true => "the answers are being counted".to_owned(),
-        false => awaited(approval),
-    };
+    let next = if has_enough(approval) { "the answers are being counted".to_owned() } else { awaited(approval) };
     let (approved, need) = (approval.approved_by.len(), approval.need);
     format!("{text}{approved} of {need} approved; {next}")
 }

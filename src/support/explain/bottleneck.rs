@@ -30,9 +30,10 @@ pub fn bottleneck(before: &[NodeReading], after: &[NodeReading], elapsed_s: f64)
     let known = parts.filter_map(|(share, part)| Some((share?.min(1.0), part)));
     let (share, part) = known.max_by(|(one, _), (other, _)| one.total_cmp(other))?;
     let percent = 100.0 * share;
-    Some(match share >= BUSY {
-        true => format!("{part} limited the rate: busy for {percent:.0} % of the time"),
-        false => format!("no node was busy, so more connections would raise the rate: {part} reached {percent:.0} %"),
+    Some(if share >= BUSY {
+        format!("{part} limited the rate: busy for {percent:.0} % of the time")
+    } else {
+        format!("no node was busy, so more connections would raise the rate: {part} reached {percent:.0} %")
     })
 }
 

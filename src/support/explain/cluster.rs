@@ -76,9 +76,12 @@ pub(crate) fn health_without(status: &ClusterStatus, unreliable: &Unreliable, pr
     };
     let spare = spare.saturating_sub(unreliable.distrusted_voters);
     let seats = spare_seats(status).map(|spare| spare.saturating_sub_unsigned(unreliable.seats));
-    let detail = readings.map(|reading| match silent.is_empty() {
-        true => count.clone(),
-        false => t!("cluster-voting-nodes-answer-accept", answering, voters, names, reading),
+    let detail = readings.map(|reading| {
+        if silent.is_empty() {
+            count.clone()
+        } else {
+            t!("cluster-voting-nodes-answer-accept", answering, voters, names, reading)
+        }
     });
     let survives = match (spare, seats) {
         (_, Some(..0)) => {

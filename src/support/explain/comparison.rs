@@ -26,13 +26,14 @@ pub fn tables_differ(comparison: &TablesComparison) -> Option<Alarm> {
         comparison.index,
         described.collect::<Vec<_>>().join("; ")
     );
-    let remedy = match largest.len() * 2 > comparison.nodes.len() {
-        true => format!(
+    let remedy = if largest.len() * 2 > comparison.nodes.len() {
+        format!(
             "examine {}, then replace {}",
             named_nodes(&others.concat()),
             if others.concat().len() == 1 { "it" } else { "them" }
-        ),
-        false => "no majority agrees, so find out which nodes are right and replace the others".to_owned(),
+        )
+    } else {
+        "no majority agrees, so find out which nodes are right and replace the others".to_owned()
     };
     let remedy = format!("{remedy} (see \"Compare the nodes\" in docs/operations/problems.md)");
     Some(Alarm::new("tables_differ", problem).with_remedy(remedy))

@@ -25,14 +25,9 @@ pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
         0 => t!("meeting-there-no-proxies"),
         most => Text::paragraph([t!("meeting-member-can-hold", most), secret_proxies()]),
     };
-    let weights = match rules.weighted {
-        true => t!("meeting-votes-count-members-weights"),
-        false => t!("meeting-every-member-one-vote"),
-    };
-    let agenda = match rules.only_noticed {
-        true => t!("meeting-meeting-votes-only"),
-        false => t!("meeting-meeting-can-also"),
-    };
+    let weights =
+        if rules.weighted { t!("meeting-votes-count-members-weights") } else { t!("meeting-every-member-one-vote") };
+    let agenda = if rules.only_noticed { t!("meeting-meeting-votes-only") } else { t!("meeting-meeting-can-also") };
     let end = t!("meeting-vote-ends-second", seconds = rules.last_call_s);
     vec![notice, quorum, proxies, weights, agenda, end]
 }

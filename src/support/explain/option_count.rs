@@ -192,9 +192,10 @@ impl OptionCount {
             Self::Schulze(schulze) => match schulze.winners.as_slice() {
                 [winner] => {
                     let who = names.of(*winner);
-                    let sentence = match beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len() {
-                        true => t!("count-preferred-each-others", who),
-                        false => t!("count-wins-along-strongest", who),
+                    let sentence = if beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len() {
+                        t!("count-preferred-each-others", who)
+                    } else {
+                        t!("count-wins-along-strongest", who)
                     };
                     (who, sentence)
                 }
@@ -267,10 +268,7 @@ impl<'n, T: AsRef<[String]> + ?Sized> From<&'n T> for OptionNames<'n> {
 
 impl OptionNames<'_> {
     fn tie_order(self) -> Text {
-        match self.has_tie_order {
-            true => t!("count-order-ties"),
-            false => t!("count-order-ids"),
-        }
+        if self.has_tie_order { t!("count-order-ties") } else { t!("count-order-ids") }
     }
 
     fn of(self, OptionNo(place): OptionNo) -> Text {
@@ -429,10 +427,7 @@ fn pairs_table(pairwise: &[Vec<u128>], order: &[Vec<OptionNo>], names: OptionNam
     let order = order.concat();
     let columns = (1_u32..).zip(&order).map(|(number, column)| {
         let cells = order.iter().map(|row| {
-            Figure::plain(match row == column {
-                true => "-".to_text(),
-                false => vote_count(preferring(pairwise, *row, *column)),
-            })
+            Figure::plain(if row == column { "-".to_text() } else { vote_count(preferring(pairwise, *row, *column)) })
         });
         FigureColumn { heading: t!("count-over", number), cells: cells.collect() }
     });

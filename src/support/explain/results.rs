@@ -117,10 +117,7 @@ fn support_with(results: &ProposalResults, mentions_abstentions: bool) -> Option
     let needed = needed_at_turnout(results, requirement).unwrap_or_else(|| {
         let share = share_text(requirement.comparison, requirement.share);
         // Only "thirds", "quarters" and "fifths" are plural.
-        match share.to_string().ends_with('s') {
-            true => t!("result-needed", share),
-            false => t!("result-is-needed-share", share),
-        }
+        if share.to_string().ends_with('s') { t!("result-needed", share) } else { t!("result-is-needed-share", share) }
     });
     let shares = match (requirement.of, DecidingShares::of(results)) {
         (ShareBase::Electors, _) => return Some(t!("result-everybody-who-may")),
@@ -147,9 +144,8 @@ fn needed_at_turnout(results: &ProposalResults, requirement: Requirement) -> Opt
         return Some(t!("result-turnout-even-all"));
     }
     let share = percent(needed);
-    (needed > lowest).then(|| match must_exceed {
-        true => t!("result-turnout-more-than-needed", share),
-        false => t!("result-turnout-needed", share),
+    (needed > lowest).then(|| {
+        if must_exceed { t!("result-turnout-more-than-needed", share) } else { t!("result-turnout-needed", share) }
     })
 }
 
@@ -207,9 +203,12 @@ pub fn turnout(results: &ProposalResults) -> Text {
         (true, false) => t!("result-quorum-reached", needed),
     };
     let readers = Text::series(results.made_readers.iter().map(AgentId::as_str));
-    let departed = results.departed.map(|departed| match readers.is_empty() {
-        true => t!("result-removed-suspended-before", departed, electors),
-        false => t!("result-unable-vote-which", departed, electors),
+    let departed = results.departed.map(|departed| {
+        if readers.is_empty() {
+            t!("result-removed-suspended-before", departed, electors)
+        } else {
+            t!("result-unable-vote-which", departed, electors)
+        }
     });
     let readers = (!readers.is_empty()).then(|| t!("result-voting-did-not", readers));
     let ignored = results.ignored_delegations.map(|count| ignored_delegations(count).sentence());
@@ -219,18 +218,12 @@ pub fn turnout(results: &ProposalResults) -> Text {
 /// Says what the quorum of an open vote means for the removal of an elector who has not voted.
 pub fn quorum_after_removal(results: &ProposalResults) -> Text {
     let (needed, electors) = (results.results.quorum_required, results.electorate_size);
-    match needed < electors {
-        true => t!("result-quorum-stays", needed, electors),
-        false => t!("result-all-must-vote", electors),
-    }
+    if needed < electors { t!("result-quorum-stays", needed, electors) } else { t!("result-all-must-vote", electors) }
 }
 
 /// Says what a tie between `for` and `against` means for the outcome.
 pub fn tie(results: &ProposalResults, outcome: Option<Outcome>) -> Option<String> {
-    let rule = match is_tie_approved(results, outcome)? {
-        true => "approves under this policy",
-        false => "does not approve",
-    };
+    let rule = if is_tie_approved(results, outcome)? { "approves under this policy" } else { "does not approve" };
     Some(format!("`for` and `against` are equal: a tie {rule}."))
 }
 

@@ -74,22 +74,29 @@ pub fn rules(rule: &VoteRule, counting: Option<&Counting>) -> Vec<Text> {
 
 fn support_rules(support: NeededSupport, has_options: bool) -> impl Iterator<Item = Text> {
     let supporters = support.supporters;
-    let short = support.short.then(|| match support.authors_method {
-        true => t!("rules-short-unless-everybody", supporters),
-        false => t!("rules-short-unless-settled", supporters),
+    let short = support.short.then(|| {
+        if support.authors_method {
+            t!("rules-short-unless-everybody", supporters)
+        } else {
+            t!("rules-short-unless-settled", supporters)
+        }
     });
-    let outnumbered = support.authors_method.then(|| match has_options {
-        true => t!("rules-abstainers-outnumber", supporters),
-        false => t!("rules-opponents-outnumber", supporters),
+    let outnumbered = support.authors_method.then(|| {
+        if has_options {
+            t!("rules-abstainers-outnumber", supporters)
+        } else {
+            t!("rules-opponents-outnumber", supporters)
+        }
     });
     [short, support.own_ballots.then(|| t!("rules-supporters-vote-themselves")), outnumbered].into_iter().flatten()
 }
 
 /// Says why a proposal has failed although its votes would have been enough.
 pub fn lacking_support(LackingSupport { supporters, opponents, needed }: LackingSupport, is_rejected: bool) -> Text {
-    match is_rejected {
-        true => t!("result-supporters-outnumbered", supporters, opponents),
-        false => t!("result-too-few-supporters", supporters, needed),
+    if is_rejected {
+        t!("result-supporters-outnumbered", supporters, opponents)
+    } else {
+        t!("result-too-few-supporters", supporters, needed)
     }
 }
 

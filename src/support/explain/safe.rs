@@ -19,10 +19,7 @@ pub(crate) fn transaction_facts(request: &SafeRequest) -> Facts {
         SafeAction::Empty => vec![(t!("safe-label-does"), t!("safe-only-nonce"))],
     };
     let nonce = Text::verbatim(request.nonce);
-    let nonce = match request.replace {
-        true => t!("safe-nonce-replaces", nonce),
-        false => nonce,
-    };
+    let nonce = if request.replace { t!("safe-nonce-replaces", nonce) } else { nonce };
     let signed_by = t!("safe-signed-by-owners", need = request.threshold, owners = request.owners.len());
     facts.extend([
         ("Safe".to_text(), wallet(request.wallet)),
@@ -57,10 +54,7 @@ fn call_facts(outer: &PlainCall) -> Facts {
                 (t!("safe-label-second-pays-to"), Text::verbatim(inner.to)),
             ]);
             facts.extend((!inner.data.is_empty()).then(|| {
-                let how = match inner.to == outer.to {
-                    true => t!("safe-second-changes"),
-                    false => call(&inner.data),
-                };
+                let how = if inner.to == outer.to { t!("safe-second-changes") } else { call(&inner.data) };
                 (t!("safe-label-second-calls"), how)
             }));
         }

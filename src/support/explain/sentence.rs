@@ -8,10 +8,7 @@ pub type Facts = Vec<(Text, Text)>;
 /// Formats an error message as a sentence, with a capital letter and a full stop.
 pub fn sentence(text: &str) -> String {
     let text = capitalised(text);
-    match text.ends_with(['.', '!', '?']) {
-        true => text,
-        false => format!("{text}."),
-    }
+    if text.ends_with(['.', '!', '?']) { text } else { format!("{text}.") }
 }
 
 /// Begins a text with a capital letter.
@@ -23,28 +20,19 @@ pub fn capitalised(text: &str) -> String {
 
 /// What stands between names in a list: a comma, or a semicolon if a name has a comma of its own.
 pub fn separator<T: AsRef<str>>(names: &[T]) -> &'static str {
-    match names.iter().any(|name| name.as_ref().contains(',')) {
-        true => "; ",
-        false => ", ",
-    }
+    if names.iter().any(|name| name.as_ref().contains(',')) { "; " } else { ", " }
 }
 
 /// Joins names, like `ann, ben and cem`. If there are several and one has a comma, all are put in quotes.
 pub fn name_list<T: ToText>(names: &[T]) -> Text {
     let names = Vec::from_iter(names.iter().map(T::to_text));
     let needs_quotes = names.len() > 1 && has_comma(&names);
-    Text::list(names.into_iter().map(|name| match needs_quotes {
-        true => t!("language-quoted", name),
-        false => name,
-    }))
+    Text::list(names.into_iter().map(|name| if needs_quotes { t!("language-quoted", name) } else { name }))
 }
 
 /// Joins names with the [`separator`] that they need.
 pub fn name_series(names: &[Text]) -> Text {
-    match has_comma(names) {
-        true => Text::joined(names, "; "),
-        false => Text::series(names),
-    }
+    if has_comma(names) { Text::joined(names, "; ") } else { Text::series(names) }
 }
 
 fn has_comma(names: &[Text]) -> bool {

@@ -146,13 +146,7 @@ pub fn definition_facts(definition: &SignerDefinition) -> Facts {
             signs(t!("signer-kind-ballots")),
             (t!("signer-label-parent"), written(body.parent)),
             (t!("signer-label-relay"), written(&body.relay)),
-            (
-                t!("signer-label-votes"),
-                match body.secret {
-                    true => t!("signer-votes-secret"),
-                    false => t!("signer-votes-open"),
-                },
-            ),
+            (t!("signer-label-votes"), if body.secret { t!("signer-votes-secret") } else { t!("signer-votes-open") }),
         ],
         SignerKind::Safe(safe) => {
             let wallet = safe.wallet.map_or_else(|| t!("signer-no-safe-yet"), wallet);
@@ -183,10 +177,7 @@ fn request_facts(signer: &Name, request: &SignatureRequest) -> Option<(Text, Fac
                 lifetime(ssh.lifetime_s),
                 (
                     t!("signer-label-permits"),
-                    match ssh.forwarding {
-                        true => t!("signer-permits-forwarding"),
-                        false => t!("signer-permits-no-forwarding"),
-                    },
+                    if ssh.forwarding { t!("signer-permits-forwarding") } else { t!("signer-permits-no-forwarding") },
                 ),
             ],
         ),

@@ -395,9 +395,10 @@ impl ResultTexts {
     fn votes(&self, rules: &Rules, names: &[String], outcome: Outcome) -> String {
         let Choices { abstain, against, r#for: favour } = &self.choices;
         // Before the decryption, all voters of a secret vote count as having marked options, and nothing else is known.
-        let is_counted = match rules.options.is_empty() {
-            true => self.options.heads == Number(0) && (outcome != Outcome::NoQuorum || favour.heads > Number(0)),
-            false => !self.count.options.is_empty(),
+        let is_counted = if rules.options.is_empty() {
+            self.options.heads == Number(0) && (outcome != Outcome::NoQuorum || favour.heads > Number(0))
+        } else {
+            !self.count.options.is_empty()
         };
         if rules.is_secret() && !is_counted {
             return "not decrypted".to_owned();
@@ -419,9 +420,10 @@ impl ResultTexts {
             rounds => format!(" in the last of {rounds} counts"),
         };
         // An encrypted ballot that approves nothing looks like any other.
-        match rules.is_secret() && rules.method == Method::Approval.as_str() {
-            true => behind,
-            false => format!("{behind}{last}; {abstain} abstained"),
+        if rules.is_secret() && rules.method == Method::Approval.as_str() {
+            behind
+        } else {
+            format!("{behind}{last}; {abstain} abstained")
         }
     }
 

@@ -83,9 +83,12 @@ fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
 
 /// Looks up a time zone like `Europe/Berlin` in this machine's data.
 pub fn parse_zone(name: &str) -> Result<TimeZone, String> {
-    TimeZone::get(name).map_err(|_| match jiff::tz::db().is_definitively_empty() {
-        true => "this machine has no data on time zones; install the package tzdata".to_owned(),
-        false => format!("there is no time zone {name:?}; use a name like Europe/Berlin"),
+    TimeZone::get(name).map_err(|_| {
+        if jiff::tz::db().is_definitively_empty() {
+            "this machine has no data on time zones; install the package tzdata".to_owned()
+        } else {
+            format!("there is no time zone {name:?}; use a name like Europe/Berlin")
+        }
     })
 }
 

@@ -139,10 +139,7 @@ impl Text {
     }
 
     pub(crate) fn styled(self, style: Style) -> Self {
-        match self.is_empty() {
-            true => Self::default(),
-            false => Self(Node::Styled(style, Box::new(self))),
-        }
+        if self.is_empty() { Self::default() } else { Self(Node::Styled(style, Box::new(self))) }
     }
 
     pub fn is_empty(&self) -> bool {

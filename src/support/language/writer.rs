@@ -154,9 +154,10 @@ impl Writer {
         if let Some(decimals) = decimals {
             shown.extend([&self.language.setting("language-decimal-separator"), decimals]);
         }
-        match self.groups_numbers {
-            true => self.element("data", &[("value", digits.to_owned())], |it| it.words(&shown)),
-            false => self.words(&shown),
+        if self.groups_numbers {
+            self.element("data", &[("value", digits.to_owned())], |it| it.words(&shown))
+        } else {
+            self.words(&shown)
         }
     }
 
@@ -187,9 +188,10 @@ impl Writer {
     }
 
     fn push(&mut self, text: &str) {
-        match self.escapes {
-            true => Html.write_escaped_str(&mut self.written, text).expect("a string takes any text"),
-            false => self.written.push_str(text),
+        if self.escapes {
+            Html.write_escaped_str(&mut self.written, text).expect("a string takes any text")
+        } else {
+            self.written.push_str(text)
         }
     }
 }

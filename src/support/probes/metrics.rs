@@ -31,10 +31,7 @@ pub fn labelled<'v>(label: &str, values: impl IntoIterator<Item = (&'v str, u64)
 
 /// Writes one metric. It is a counter if its name ends with `_total`, and otherwise a gauge.
 pub fn render(name: &str, help: &str, samples: Vec<(String, impl Display)>) -> String {
-    let kind = match name.ends_with("_total") {
-        true => "counter",
-        false => "gauge",
-    };
+    let kind = if name.ends_with("_total") { "counter" } else { "gauge" };
     let mut text = format!("# HELP {name} {help}\n# TYPE {name} {kind}\n");
     for (labels, value) in samples {
         text += &format!("{name}{labels} {value}\n");

@@ -67,10 +67,7 @@ fn readiness(health: &ServiceHealth) -> (StatusCode, String) {
         .filter(TaskReading::prevents_readiness)
         .map(|task| format!("{} is {} s behind\n", task.name, seconds(&task)))
         .collect();
-    match lines.is_empty() {
-        true => (StatusCode::OK, OK.to_owned()),
-        false => (StatusCode::SERVICE_UNAVAILABLE, lines),
-    }
+    if lines.is_empty() { (StatusCode::OK, OK.to_owned()) } else { (StatusCode::SERVICE_UNAVAILABLE, lines) }
 }
 
 fn render(service: &str, health: &ServiceHealth) -> String {

@@ -45,10 +45,7 @@ impl Deletions {
                 return false;
             };
             self.command = None;
-            self.succeeded = match has_succeeded(cluster, &exit) {
-                true => (self.succeeded + 1) % EXPORT.len(),
-                false => 0,
-            };
+            self.succeeded = if has_succeeded(cluster, &exit) { (self.succeeded + 1) % EXPORT.len() } else { 0 };
             if self.succeeded == 0 {
                 return exit.code == Some(0);
             }

@@ -60,15 +60,9 @@ impl Plan {
         let has_committee = random.chance(700);
         let witnesses = u64::from(has_committee && voters == 3);
         let newest = Level::LATEST.number();
-        let level = match random.chance(200) {
-            true => *random.pick(&OLDER_LEVELS).unwrap(),
-            false => newest,
-        };
+        let level = if random.chance(200) { *random.pick(&OLDER_LEVELS).unwrap() } else { newest };
         let may_lie = has_committee && voters + witnesses >= 4 && level == newest;
-        let lies = match random.chance(400) && may_lie {
-            true => some_of(&Lie::ALL, random),
-            false => Vec::new(),
-        };
+        let lies = if random.chance(400) && may_lie { some_of(&Lie::ALL, random) } else { Vec::new() };
         let mut faults = some_of(&Fault::ALL, random);
         // With fewer voters, no majority can outvote a wrong clock.
         faults.retain(|fault| voters >= 3 || *fault != Fault::WrongClock);

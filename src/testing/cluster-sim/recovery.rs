@@ -69,9 +69,10 @@ pub(crate) fn require(cluster: &mut Cluster, step: impl FnOnce(&mut Cluster) -> 
 pub(crate) fn takes_writes(cluster: &mut Cluster) -> Result<(), String> {
     for node in cluster.honest() {
         let invariants = &cluster.invariants;
-        let limit = match invariants.learners.contains(&node) && !invariants.trusts_raft() {
-            true => MISLED_LEARNER_WRITES_WITHIN,
-            false => WRITES_WITHIN,
+        let limit = if invariants.learners.contains(&node) && !invariants.trusts_raft() {
+            MISLED_LEARNER_WRITES_WITHIN
+        } else {
+            WRITES_WITHIN
         };
         if first_without_write(cluster, &[node], limit).is_some() {
             return Err(format!("node {node} takes no write within {limit:?}"));

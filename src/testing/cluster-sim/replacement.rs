@@ -70,10 +70,7 @@ impl Replacement {
             Stage::Vote(proposal) => {
                 cluster.try_approve(via, proposal);
                 let shown = cluster.get_stale(via, &format!("/proposals/{proposal}"));
-                match shown.is_some_and(|it| it.body["certified"] == true) {
-                    true => Stage::Idle,
-                    false => return,
-                }
+                if shown.is_some_and(|it| it.body["certified"] == true) { Stage::Idle } else { return }
             }
             Stage::Done => return,
         };

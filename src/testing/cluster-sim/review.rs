@@ -146,10 +146,8 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
     }
     let statements = cluster.invariants.signatures.certified.clone();
     for proposal in stored.into_values() {
-        let listed = match has_deleted {
-            true => exported_ballots(cluster, &proposal),
-            false => listed_ballots(cluster, &proposal),
-        };
+        let listed =
+            if has_deleted { exported_ballots(cluster, &proposal) } else { listed_ballots(cluster, &proposal) };
         let clients = &cluster.invariants.clients;
         let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
         Invariant::NothingLost.require(missing.is_none(), || format!("{} is lost", missing.unwrap()));
@@ -179,9 +177,10 @@ fn verify_bundle(cluster: &mut Cluster, statement: &Statement, review: &Review<'
     let proposal = statement.proposal.to_string();
     let path = format!("/proposals/{proposal}/bundle?round={}", statement.round);
     let closing = (statement.ordinal.0, statement.index.0);
-    let bundle = match has_deleted {
-        true => exported_bundle(cluster, &proposal, closing).unwrap_or_default(),
-        false => cluster.get(cluster.running()[0], &path).text,
+    let bundle = if has_deleted {
+        exported_bundle(cluster, &proposal, closing).unwrap_or_default()
+    } else {
+        cluster.get(cluster.running()[0], &path).text
     };
     let genesis = cluster.genesis();
     let mut report = Vec::<Check>::new();

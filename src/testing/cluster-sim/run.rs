@@ -47,9 +47,10 @@ pub struct Run {
 impl Run {
     /// Starts the cluster, and registers the agents.
     pub fn new(plan: Plan) -> Self {
-        let options = match plan.has_committee {
-            true => format!("--nodes {} --committee --witnesses {}", plan.voters, plan.witnesses),
-            false => format!("--nodes {}", plan.voters),
+        let options = if plan.has_committee {
+            format!("--nodes {} --committee --witnesses {}", plan.voters, plan.witnesses)
+        } else {
+            format!("--nodes {}", plan.voters)
         };
         let mut cluster = Cluster::init(plan.seed, plan.voters + plan.witnesses, &options);
         cluster.note(CLIENTS, format_args!("{plan:?}"));

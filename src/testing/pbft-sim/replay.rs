@@ -31,8 +31,9 @@ pub fn check(recordings: &[Recording]) -> Result<String, String> {
         .map(|it| json!({"name": it.name, "faulty": it.faulty, "is_founded": it.is_founded, "steps": it.steps}));
     let written = python.stdin.take().expect("it is a pipe").write_all(Value::from_iter(runs).to_string().as_bytes());
     let output = python.wait_with_output().expect("Python has started");
-    match output.status.success() && written.is_ok() {
-        true => Ok(String::from_utf8_lossy(&output.stdout).into_owned()),
-        false => Err(String::from_utf8_lossy(&output.stderr).into_owned()),
+    if output.status.success() && written.is_ok() {
+        Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    } else {
+        Err(String::from_utf8_lossy(&output.stderr).into_owned())
     }
 }

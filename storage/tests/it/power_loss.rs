@@ -44,9 +44,10 @@ impl TwoLogFiles {
         let folder = self.folder.crash_copy();
         let first = &folder.db_files("log")[0];
         let mut bytes = fs::read(first).unwrap();
-        match has_zeros {
-            true => bytes[cut..].fill(0),
-            false => bytes.truncate(cut),
+        if has_zeros {
+            bytes[cut..].fill(0)
+        } else {
+            bytes.truncate(cut)
         }
         fs::write(first, bytes).unwrap();
         folder

@@ -160,10 +160,7 @@ impl<'e> Exporter<'e> {
 
     fn saved_votes(&self, no: ProposalNo) -> Result<Vec<VoteEntry>, Failure> {
         let name = of_proposal(no, VOTES);
-        match self.folder.has(&name) {
-            true => self.folder.listed(&name),
-            false => Ok(Vec::new()),
-        }
+        if self.folder.has(&name) { self.folder.listed(&name) } else { Ok(Vec::new()) }
     }
 
     /// Returns false if the node has no proof of a closing, because a later one has replaced it.

@@ -94,10 +94,7 @@ impl ExportFolder<'_> {
 
     /// Creates a folder inside this one, or this one for the empty name, unless it exists.
     pub(crate) fn create(self, name: &str) -> Result<(), Failure> {
-        match self.has(name) {
-            true => Ok(()),
-            false => secret::create_folder(&self.path(name)).map_err(Failure::failed),
-        }
+        if self.has(name) { Ok(()) } else { secret::create_folder(&self.path(name)).map_err(Failure::failed) }
     }
 
     pub(crate) fn contains(self, name: &str, text: &str) -> bool {
@@ -110,9 +107,10 @@ impl ExportFolder<'_> {
 
     /// Writes a file, unless it has this text already.
     pub(crate) fn write(self, name: &str, text: &str) -> Result<(), Failure> {
-        match self.contains(name, text) {
-            true => Ok(()),
-            false => secret::replace(&self.path(name), text).map_err(Failure::failed),
+        if self.contains(name, text) {
+            Ok(())
+        } else {
+            secret::replace(&self.path(name), text).map_err(Failure::failed)
         }
     }
 

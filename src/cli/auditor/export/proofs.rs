@@ -44,9 +44,10 @@ impl ExportTrust {
             VerifyError::OtherGenesis { .. } => invalid(shown, "belongs to another cluster"),
             error => files.failure(error).noting(&format!("the file is {}", shown.display())),
         })?;
-        match Document::parse(proven.document()).is_ok_and(|it| it.space == self.space) {
-            true => Ok(proven.decision().statement.clone()),
-            false => Err(invalid(shown, "belongs to another space")),
+        if Document::parse(proven.document()).is_ok_and(|it| it.space == self.space) {
+            Ok(proven.decision().statement.clone())
+        } else {
+            Err(invalid(shown, "belongs to another space"))
         }
     }
 

@@ -145,10 +145,7 @@ fn check_ballots(folder: ExportFolder<'_>, manifest: &Manifest, genesis: &Genesi
             if *name != of_proposal(*vote.proposal_id, VOTES) {
                 return Err(invalid(&folder.path(name), "has a ballot of another proposal"));
             }
-            match check_ballot(&vote, genesis)? {
-                true => signed += 1,
-                false => unchecked += 1,
-            }
+            if check_ballot(&vote, genesis)? { signed += 1 } else { unchecked += 1 }
         }
     }
     Ok((signed, unchecked))

@@ -173,9 +173,10 @@ async fn confirm(
     let names = Vec::from_iter(seats.iter().map(|(name, _)| *name));
     context.console.note(effects::describe(client, &names, file).await?);
     let seats = Vec::from_iter(seats.iter().map(|(name, place)| plain(&format!("{name} ({place})"))));
-    match context.console.confirm(&format!("Appoint a committee of {}?", seats.join(", ")))? {
-        true => Ok(()),
-        false => Err(Failure::not_confirmed("--yes")),
+    if context.console.confirm(&format!("Appoint a committee of {}?", seats.join(", ")))? {
+        Ok(())
+    } else {
+        Err(Failure::not_confirmed("--yes"))
     }
 }
 

@@ -133,9 +133,12 @@ impl<'a> SeatMachines<'a> {
         let (mut kept, mut found) = (Vec::new(), Vec::new());
         for ((member, remote), state) in members.iter().zip(remotes).zip(states) {
             let own = Some((self.running.status.cluster_id, member.id.0));
-            match state.and_then(|state| match state.node.as_ref().map(|it| (it.cluster_id, it.id)) == own {
-                true => Ok(state),
-                false => Err(format!("its folder does not have node {}", member.id)),
+            match state.and_then(|state| {
+                if state.node.as_ref().map(|it| (it.cluster_id, it.id)) == own {
+                    Ok(state)
+                } else {
+                    Err(format!("its folder does not have node {}", member.id))
+                }
             }) {
                 Err(reason) if !needed(member) => {
                     context.console.warn(format_args!("node {} gets no seat: {}", member.id, plain(&reason)));

@@ -42,10 +42,7 @@ pub(super) async fn examine(context: &mut Context<'_>) -> Result<(Value, Result<
     for member in survey.named_learners().filter(|_| context.global.token_file.is_some()) {
         context.console.note(format_args!("note: {} has no vote, but gets your token as an endpoint. If somebody else runs it, take it out of the endpoints, and replace the token.", plain(&member.name)));
     }
-    let verdict = match diagnosis.health.is_good {
-        true => Ok(()),
-        false => Err(Failure::quiet(Exit::Negative)),
-    };
+    let verdict = if diagnosis.health.is_good { Ok(()) } else { Err(Failure::quiet(Exit::Negative)) };
     let mut details = survey.describe();
     details["diagnosis"] = summary;
     Ok((details, verdict))

@@ -55,10 +55,7 @@ impl OperatorShell {
     /// Completes the commands between backticks in a text.
     pub(crate) fn text(&self, text: &str) -> String {
         let parts = text.split('`').zip([false, true].into_iter().cycle());
-        let parts = parts.map(|(part, is_code)| match is_code {
-            true => self.command(part),
-            false => part.to_owned(),
-        });
+        let parts = parts.map(|(part, is_code)| if is_code { self.command(part) } else { part.to_owned() });
         parts.collect::<Vec<_>>().join("`")
     }
 
@@ -71,9 +68,10 @@ impl OperatorShell {
             return format!("aegis init --dir {dir} {rest}");
         }
         let missing = self.options.iter().filter(|(option, _)| !line.contains(option));
-        match line.starts_with("aegis ") && line != RemedyCommand::ExamineNode.line() {
-            true => missing.fold(line.to_owned(), |line, (option, value)| format!("{line} {option} {value}")),
-            false => line.to_owned(),
+        if line.starts_with("aegis ") && line != RemedyCommand::ExamineNode.line() {
+            missing.fold(line.to_owned(), |line, (option, value)| format!("{line} {option} {value}"))
+        } else {
+            line.to_owned()
         }
     }
 }

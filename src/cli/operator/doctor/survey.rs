@@ -64,9 +64,10 @@ impl Survey {
             Some(_) => Some(client.reading_stale().committee().await?.value),
             None => None,
         };
-        let proposed_keys = match status.committee.as_ref().is_some_and(|it| !it.silent_seats.is_empty()) {
-            true => proposed_keys(&client.reading_stale()).await?,
-            false => BTreeMap::new(),
+        let proposed_keys = if status.committee.as_ref().is_some_and(|it| !it.silent_seats.is_empty()) {
+            proposed_keys(&client.reading_stale()).await?
+        } else {
+            BTreeMap::new()
         };
         Ok(Self { status, committee, proposed_keys, visits, relayed, answers })
     }
@@ -140,10 +141,13 @@ impl Survey {
 
 async fn any_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), Failure> {
     let answer = first_status(client).await;
-    answer.map_err(|error| match error.is_unanswered() {
-        true => Failure::from(error)
-            .noting(&format!("{} in a node's folder says why it does not start", RemedyCommand::ExamineNode)),
-        false => error.into(),
+    answer.map_err(|error| {
+        if error.is_unanswered() {
+            Failure::from(error)
+                .noting(&format!("{} in a node's folder says why it does not start", RemedyCommand::ExamineNode))
+        } else {
+            error.into()
+        }
     })
 }
 
@@ -177,9 +181,10 @@ fn checked(
     if found.node_id != member.id || found.cluster_id != cluster.cluster_id {
         return Err(ApiFault::OtherNode);
     }
-    match found.incarnation == cluster.incarnation {
-        true => Ok(report),
-        false => Err(ApiFault::OtherIncarnation(found.incarnation)),
+    if found.incarnation == cluster.incarnation {
+        Ok(report)
+    } else {
+        Err(ApiFault::OtherIncarnation(found.incarnation))
     }
 }
 

@@ -82,9 +82,8 @@ impl JoinedFiles {
                 secret::replace_public(file, text).map_err(Failure::failed)?;
             }
         }
-        let file = |path: &Path| match path.exists() {
-            true => absolute(path).map(|path| Some(path.display().to_string())),
-            false => Ok(None),
+        let file = |path: &Path| {
+            if path.exists() { absolute(path).map(|path| Some(path.display().to_string())) } else { Ok(None) }
         };
         let settings = [
             ("AEGIS_ENDPOINT", "--endpoint", endpoint.clone()),
@@ -135,13 +134,12 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
     let is_key_new = !args.key.exists();
     let left = JoinedFiles::beside(&args.key, args.token_out.as_deref());
     left.check(is_key_new, args.token_out.is_some())?;
-    let key = match is_key_new {
-        false => secret::read_key(&args.key).map_err(Failure::failed)?,
-        true => {
-            let key = SecretKey::generate().map_err(Failure::failed)?;
-            secret::create(&args.key, &key.to_pem()).map_err(Failure::failed)?;
-            key
-        }
+    let key = if !is_key_new {
+        secret::read_key(&args.key).map_err(Failure::failed)?
+    } else {
+        let key = SecretKey::generate().map_err(Failure::failed)?;
+        secret::create(&args.key, &key.to_pem()).map_err(Failure::failed)?;
+        key
     };
     let given = args.link.fragment().filter(|text| !text.is_empty());
     let text = match given {

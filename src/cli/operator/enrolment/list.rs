@@ -87,10 +87,7 @@ impl InviteListArgs {
             1 => "1 person gets a link".to_owned(),
             people => format!("{people} people get a link"),
         };
-        match context.console.goes_on(&question)? {
-            true => Ok(Some(plan)),
-            false => Err(Failure::not_confirmed("--yes")),
-        }
+        if context.console.goes_on(&question)? { Ok(Some(plan)) } else { Err(Failure::not_confirmed("--yes")) }
     }
 
     /// Writes the links, which belong to the plan's rows.

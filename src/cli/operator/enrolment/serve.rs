@@ -176,12 +176,13 @@ impl EnrolmentServeArgs {
             }
             Err(error @ ProviderError::Unfit(_)) => {
                 let failure = Failure::failed(error);
-                return Err(match issuer.contains("//github.com") {
-                    true => failure.advise(
+                return Err(if issuer.contains("//github.com") {
+                    failure.advise(
                         "GitHub is not an OpenID Connect provider: use one that logs people in with GitHub, like Dex \
-                         or Keycloak",
-                    ),
-                    false => failure,
+                     or Keycloak",
+                    )
+                } else {
+                    failure
                 });
             }
         }

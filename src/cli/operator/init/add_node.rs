@@ -322,10 +322,7 @@ impl<'a> KnownNodes<'a> {
     fn job(&self, args: &InitArgs, old: &OldNodes) -> NodeJob {
         let replaced = args.replaces.filter(|id| !self.member(*id).is_some_and(Member::votes));
         let job = replaced.and_then(|id| old.facts.get(&id)?.job_without_vote);
-        match args.standby {
-            true => NodeJob::Standby,
-            false => job.unwrap_or(NodeJob::Voter),
-        }
+        if args.standby { NodeJob::Standby } else { job.unwrap_or(NodeJob::Voter) }
     }
 
     /// Returns the API addresses that are in use, with the numbers of their nodes.
@@ -356,9 +353,10 @@ impl<'a> KnownNodes<'a> {
         }
         let mut taken = self.taken(false);
         taken.retain(|_, owner| *owner != replaced);
-        match taken.contains_key(&node.api_address()) {
-            true => first_free(id, &node.host, node.ports.api, &taken),
-            false => Ok((node, Vec::new())),
+        if taken.contains_key(&node.api_address()) {
+            first_free(id, &node.host, node.ports.api, &taken)
+        } else {
+            Ok((node, Vec::new()))
         }
     }
 }

@@ -180,9 +180,10 @@ fn members(saved: &[SavedMember], recorded: Vec<(NodePlan, SavedMember)>, found:
 fn cause(scan: &TablesScan, nodes: &[FoundNode]) -> String {
     let set_back = BTreeSet::from_iter(nodes.iter().flat_map(|it| &it.data.set_back));
     let set_back = Vec::from_iter(set_back.iter().map(|id| format!("node {id}"))).join(", ");
-    let accident = match set_back.is_empty() {
-        true => "if you have set a node back to an older copy of its data".to_owned(),
-        false => format!("{set_back} was set back to an older copy of its data. If you know how"),
+    let accident = if set_back.is_empty() {
+        "if you have set a node back to an older copy of its data".to_owned()
+    } else {
+        format!("{set_back} was set back to an older copy of its data. If you know how")
     };
     let tokens = String::from_iter(scan.tokens.iter().map(|token| format!("\n  aegis token revoke {token}")));
     format!(

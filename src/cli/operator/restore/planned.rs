@@ -29,9 +29,10 @@ pub(super) fn run(
     }
     let voters = args.voters.iter().map(|id| (*id, Some(true)));
     let learners = args.learners.iter().map(|id| (*id, Some(false)));
-    let members = match args.voters.is_empty() {
-        true => sources.members.clone(),
-        false => named::members(voters.chain(learners), &sources.members, &folder.register()?)?,
+    let members = if args.voters.is_empty() {
+        sources.members.clone()
+    } else {
+        named::members(voters.chain(learners), &sources.members, &folder.register()?)?
     };
     let plan = sources.plan(&mut context.console, genesis, &members, std::slice::from_ref(folder))?;
     plan.write(file).map_err(Failure::failed)?;

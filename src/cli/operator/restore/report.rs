@@ -78,9 +78,10 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
 }
 
 pub(super) fn left_behind_text(old: &[SavedMember], restored: &RestoreResult) -> Option<String> {
-    let limit = match restored.ended_incarnations.is_empty() {
-        true => "They cannot learn of this restore",
-        false => "They stop only if they reach a restored node, and an older version does not",
+    let limit = if restored.ended_incarnations.is_empty() {
+        "They cannot learn of this restore"
+    } else {
+        "They stop only if they reach a restored node, and an older version does not"
     };
     let warning = "These old nodes must never start again, or they can go on deciding by themselves";
     (!old.is_empty()).then(|| format!("\n{warning}. {limit}:\n{}", members_text(old)))

@@ -76,18 +76,14 @@ impl NodeSite {
             Self::Remote(remote) => remote
                 .receive(&format!("backup {}{}", data.position.index, if with_log { " --with-log" } else { "" }), to),
         })?;
-        match (opened.summary.cluster_id, opened.summary.index) == (data.position.cluster_id, index) {
-            true => {
-                let end = data.log_end.iter().filter(|_| with_log);
-                Ok(OpenedBackup {
-                    unconfirmed: end.flat_map(|it| &it.writes).map(|it| plain(it).to_string()).collect(),
-                    ..opened
-                })
-            }
-            false => Err(Failure::say(
-                Exit::Negative,
-                format_args!("{} has sent other data than it had announced", opened.name),
-            )),
+        if (opened.summary.cluster_id, opened.summary.index) == (data.position.cluster_id, index) {
+            let end = data.log_end.iter().filter(|_| with_log);
+            Ok(OpenedBackup {
+                unconfirmed: end.flat_map(|it| &it.writes).map(|it| plain(it).to_string()).collect(),
+                ..opened
+            })
+        } else {
+            Err(Failure::say(Exit::Negative, format_args!("{} has sent other data than it had announced", opened.name)))
         }
     }
 

@@ -216,9 +216,8 @@ fn jobs(
     facts: &BTreeMap<u64, NodeFacts>,
     standbys: Option<u64>,
 ) -> Vec<(NodeJob, SavedMember)> {
-    let known = |member: &SavedMember| match member.voter {
-        true => Some(NodeJob::Voter),
-        false => facts.get(&member.id)?.job_without_vote,
+    let known = |member: &SavedMember| {
+        if member.voter { Some(NodeJob::Voter) } else { facts.get(&member.id)?.job_without_vote }
     };
     let known_standbys = members.iter().filter(|it| known(it) == Some(NodeJob::Standby));
     let mut missing = 0..standbys.unwrap_or(0).saturating_sub(known_standbys.count() as u64);

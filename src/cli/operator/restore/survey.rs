@@ -54,9 +54,10 @@ pub(super) fn survey(
         }
         sites.push(site);
     }
-    let answers = match creates_all {
-        true => vec![Ok(FolderState::default()); sites.len()],
-        false => sources.inventory.ask(context, &sites, if args.dry_run { Demand::Answer } else { Demand::Stopped })?,
+    let answers = if creates_all {
+        vec![Ok(FolderState::default()); sites.len()]
+    } else {
+        sources.inventory.ask(context, &sites, if args.dry_run { Demand::Answer } else { Demand::Stopped })?
     };
     let advice = name_hosts(&sites, &answers);
     let states = all_answers(&sites, answers).map_err(|failure| advice.into_iter().fold(failure, Failure::advise))?;

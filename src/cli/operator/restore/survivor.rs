@@ -63,8 +63,9 @@ fn recorded_host(context: &Context<'_>, folder: &ClusterFolder, id: u64) -> Resu
         endpoint == DEFAULT_ENDPOINT
             || url.is_ok_and(|url| url.host_str().is_some_and(|it| it.trim_matches(['[', ']']) == host))
     };
-    match context.global.endpoint.iter().any(names_host) {
-        true => Ok(host),
-        false => Err(format!("the operator's folder has node {id} at {host}, which --endpoint does not name")),
+    if context.global.endpoint.iter().any(names_host) {
+        Ok(host)
+    } else {
+        Err(format!("the operator's folder has node {id} at {host}, which --endpoint does not name"))
     }
 }

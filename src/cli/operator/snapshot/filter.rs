@@ -72,9 +72,10 @@ impl Filter {
         drop(self.input);
         let ended = timeout(self.patience, self.child.wait()).await.map_err(|_| stalled(&self.name, self.patience))?;
         let status = ended.map_err(Failure::context(format!("cannot wait for {}", self.name)))?;
-        match status.success() {
-            true => Ok(()),
-            false => Err(Failure::say(Exit::Failed, format_args!("{} failed ({status})", self.name))),
+        if status.success() {
+            Ok(())
+        } else {
+            Err(Failure::say(Exit::Failed, format_args!("{} failed ({status})", self.name)))
         }
     }
 }

@@ -105,9 +105,10 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             patience: args.patience(),
             wants_drafts: args.drafts,
         };
-        let received = match is_one_file {
-            true => receiver.one_file(context, download).await?,
-            false => receiver.several_files(context, download).await?,
+        let received = if is_one_file {
+            receiver.one_file(context, download).await?
+        } else {
+            receiver.several_files(context, download).await?
         };
         Ok((source, received))
     };

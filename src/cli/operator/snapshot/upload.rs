@@ -30,11 +30,10 @@ impl FromStr for UploadCommand {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        match text.contains(NAME) {
-            true => Ok(Self(text.to_owned())),
-            false => {
-                Err(format!("the command must contain {NAME}, or the files of a backup would overwrite each other"))
-            }
+        if text.contains(NAME) {
+            Ok(Self(text.to_owned()))
+        } else {
+            Err(format!("the command must contain {NAME}, or the files of a backup would overwrite each other"))
         }
     }
 }

@@ -54,10 +54,7 @@ struct LocalRun {
 
 impl LocalRun {
     const fn cluster(&self) -> &'static str {
-        match self.committee {
-            true => "Raft and committee",
-            false => "Raft alone",
-        }
+        if self.committee { "Raft and committee" } else { "Raft alone" }
     }
 
     fn row(&self) -> String {
@@ -69,9 +66,10 @@ impl LocalRun {
 pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(), Failure> {
     let mut runs = Vec::new();
     for committee in [false, true] {
-        context.console.note(match committee {
-            false => "Measuring three voting nodes without a committee.",
-            true => "Measuring three voting nodes and a witness, each with a committee seat.",
+        context.console.note(if !committee {
+            "Measuring three voting nodes without a committee."
+        } else {
+            "Measuring three voting nodes and a witness, each with a committee seat."
         });
         let measured =
             in_new_cluster(committee, async |folder, endpoints, pids| bench(args, folder, endpoints, pids).await);
@@ -147,10 +145,7 @@ fn plan(has_committee: bool) -> Result<Vec<NodePlan>, Failure> {
         let ports = Ports { api: port()?, peers: port()?, events: port()? };
         Ok(NodePlan {
             job: NodeJob::of_founder(id, VOTERS),
-            seating: match has_committee {
-                true => NodeSeating::One,
-                false => NodeSeating::None,
-            },
+            seating: if has_committee { NodeSeating::One } else { NodeSeating::None },
 
             ..NodePlan::new(id, HOST, ports)
         })

@@ -190,10 +190,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         }
     }
     let leader = leader_of(&anyone).await?;
-    let client = match args.command.is_some() && anyone.has_endpoint(&leader) {
-        true => anyone.only(&leader, PATIENCE)?,
-        false => anyone,
-    };
+    let client =
+        if args.command.is_some() && anyone.has_endpoint(&leader) { anyone.only(&leader, PATIENCE)? } else { anyone };
     let count = match &args.command {
         Some(BenchCommand::Decisions(args)) => args.agents.iter().copied().max().unwrap_or(1),
         Some(BenchCommand::Approvals(_)) => APPROVAL_AGENTS,

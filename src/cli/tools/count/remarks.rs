@@ -53,11 +53,10 @@ pub(super) fn remarks(election: &Election, methods: &[Method], choose: Option<us
         (
             "Ballots with \"No opinion\" about a candidate",
             election.voters_with(|ranking| ranking.unjudged().next().is_some()),
-            match methods.contains(&Method::Condorcet) {
-                true => {
-                    "With condorcet they count in no pair with that candidate; --no-opinion-last ranks the candidate last."
-                }
-                false => "They do not rank that candidate.",
+            if methods.contains(&Method::Condorcet) {
+                "With condorcet they count in no pair with that candidate; --no-opinion-last ranks the candidate last."
+            } else {
+                "They do not rank that candidate."
             },
         ),
     ];

@@ -258,14 +258,16 @@ impl FileCounter<'_> {
     }
 
     fn of_totals(&self, method: Method, totals: Totals, valid: u128) -> MethodCount {
-        let (winners, run_off) = match self.needs_majority {
-            true => totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option)),
-            false => (totals.winners(self.seats()), None),
+        let (winners, run_off) = if self.needs_majority {
+            totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option))
+        } else {
+            (totals.winners(self.seats()), None)
         };
         let vacancy = run_off.map(|run_off| Vacancy::NoMajority { valid, run_off });
-        match vacancy.is_none() && self.has_one_winner(&winners) {
-            true => MethodCount { method, count: OptionCount::Totals(totals), winners },
-            false => self.of_seats(method, ElectionFigures::Totals(totals.into()), winners, vacancy),
+        if vacancy.is_none() && self.has_one_winner(&winners) {
+            MethodCount { method, count: OptionCount::Totals(totals), winners }
+        } else {
+            self.of_seats(method, ElectionFigures::Totals(totals.into()), winners, vacancy)
         }
     }
 
@@ -281,9 +283,10 @@ impl FileCounter<'_> {
         }
         let (runoff, winners) = self.election.runoff();
         // The rounds alone do not show whether a tie has decided who wins.
-        match winners.tied.is_empty() && self.has_one_winner(&winners) {
-            true => MethodCount { method, count: OptionCount::Runoff(runoff), winners },
-            false => self.of_seats(method, ElectionFigures::Runoff(runoff), winners, None),
+        if winners.tied.is_empty() && self.has_one_winner(&winners) {
+            MethodCount { method, count: OptionCount::Runoff(runoff), winners }
+        } else {
+            self.of_seats(method, ElectionFigures::Runoff(runoff), winners, None)
         }
     }
 
@@ -298,9 +301,10 @@ impl FileCounter<'_> {
             elected: schulze.winner().into_iter().collect(),
             tied: if schulze.winners.len() > 1 { schulze.winners.clone() } else { Vec::new() },
         };
-        match self.has_one_winner(&winners) {
-            true => MethodCount { method, count: OptionCount::Schulze(schulze), winners },
-            false => self.of_seats(method, ElectionFigures::Order(schulze.into()), winners, None),
+        if self.has_one_winner(&winners) {
+            MethodCount { method, count: OptionCount::Schulze(schulze), winners }
+        } else {
+            self.of_seats(method, ElectionFigures::Order(schulze.into()), winners, None)
         }
     }
 

@@ -17,8 +17,9 @@ pub(super) async fn confirm(console: &mut Console, client: &Client, act: &Act) -
     };
     // A reviewer who may not read the proposal can still decide.
     let answer = client.proposal(proposal).await;
-    match !answer.is_ok_and(|proposal| proposal.state.secret) || console.goes_on(TWO_RESULTS)? {
-        true => Ok(()),
-        false => Err(Failure::say(Exit::Failed, "nothing was signed")),
+    if !answer.is_ok_and(|proposal| proposal.state.secret) || console.goes_on(TWO_RESULTS)? {
+        Ok(())
+    } else {
+        Err(Failure::say(Exit::Failed, "nothing was signed"))
     }
 }

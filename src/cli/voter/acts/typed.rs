@@ -219,9 +219,10 @@ fn json_of(form: Form, text: &str) -> Result<String, String> {
         Form::Erasure => quoted::<ErasureNo>(text),
         Form::Ground => {
             let known = ErasureGround::ALL.map(ErasureGround::as_str);
-            match known.contains(&text) {
-                true => Ok(json!(text).to_string()),
-                false => Err(format!("use {}", known[..3].join(", "))),
+            if known.contains(&text) {
+                Ok(json!(text).to_string())
+            } else {
+                Err(format!("use {}", known[..3].join(", ")))
             }
         }
         Form::Thumbprint => match thumbprint::parse(text) {

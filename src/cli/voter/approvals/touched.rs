@@ -48,9 +48,10 @@ pub(crate) async fn confirm_all_touched(
         return Ok(());
     }
     let doubt = format!("{touched}This may change them");
-    match context.console.goes_on(&doubt)? {
-        true => Ok(()),
-        false => Err(Failure::say(Exit::Failed, "not confirmed; nothing was changed")),
+    if context.console.goes_on(&doubt)? {
+        Ok(())
+    } else {
+        Err(Failure::say(Exit::Failed, "not confirmed; nothing was changed"))
     }
 }
 

@@ -203,9 +203,10 @@ fn finding(last: Option<(u32, EncryptedBallot)>, proposal: &Proposal) -> Finding
             why.map_or_else(|| format!("the ballot is of round {round}, which was repeated"), |why| why.to_string());
         return Finding::Missing(why);
     }
-    match proposal.status == Status::Cancelled {
-        true => Finding::Missing("the vote was cancelled".to_owned()),
-        false => Finding::Counts(ballot),
+    if proposal.status == Status::Cancelled {
+        Finding::Missing("the vote was cancelled".to_owned())
+    } else {
+        Finding::Counts(ballot)
     }
 }
 

@@ -68,10 +68,7 @@ impl EncryptedBallot {
     ) -> Result<VerifiedBallot, BallotProofError> {
         let proof = Proof::read(bytes, rule, options)?;
         let key = context.key.point();
-        let hint = match proof.has_commitments(key, &hint.0) {
-            true => hint.clone(),
-            false => ProofHint(proof.commitments(key)),
-        };
+        let hint = if proof.has_commitments(key, &hint.0) { hint.clone() } else { ProofHint(proof.commitments(key)) };
         let (encoded, _) = bytes.split_at(options.saturating_mul(CIPHERTEXT_LEN));
         if challenge(context, rule, encoded, &hint.0) != proof.challenge {
             return Err(BallotProofError::Proof);

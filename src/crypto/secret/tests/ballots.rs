@@ -75,9 +75,10 @@ pub(super) fn encrypt_altered(
     let pads: RistrettoPoint = ciphertexts.iter().step_by(2).sum();
     let data: RistrettoPoint = ciphertexts.iter().skip(1).step_by(2).sum();
     for (number, c, z) in &of_sums {
-        commitments.extend(match *number == claimed {
-            true => [z * G, z * key],
-            false => [z * G - c * pads, z * key - c * (data - Scalar::from(*number) * G)],
+        commitments.extend(if *number == claimed {
+            [z * G, z * key]
+        } else {
+            [z * G - c * pads, z * key - c * (data - Scalar::from(*number) * G)]
         });
     }
 
@@ -174,9 +175,10 @@ fn a_ballot_proves_its_limit_of_choices() {
             assert_eq!(forced.len(), 32 * (22 + 2 * usize::from(limit)));
             let verified = verify(&forced, &context, rule, 4).map(drop);
             let honest = EncryptedBallot::encrypt(&context, rule, &choices).map(drop);
-            let expected = match found <= usize::from(limit) {
-                true => (Ok(()), Ok(())),
-                false => (Err(BallotProofError::Proof), Err(EncryptBallotError::TooManyChoices { found, limit })),
+            let expected = if found <= usize::from(limit) {
+                (Ok(()), Ok(()))
+            } else {
+                (Err(BallotProofError::Proof), Err(EncryptBallotError::TooManyChoices { found, limit }))
             };
             assert_eq!((verified, honest), expected, "{found} of {limit}");
         }

@@ -69,10 +69,7 @@ fn chance_after(heads: SideHeads, remaining: u64, approves: impl Fn(SideHeads) -
     let (mut needed, mut end) = (0, draws + 1);
     while needed < end {
         let middle = needed.midpoint(end);
-        match is_enough(middle) {
-            true => end = middle,
-            false => needed = middle + 1,
-        }
+        if is_enough(middle) { end = middle } else { needed = middle + 1 }
     }
     let [alpha, beta] = [favour, against].map(|heads| 1.0 + BALLOT_WEIGHT * float(heads));
     beta_binomial_tail(draws, alpha, beta, needed)

@@ -126,10 +126,11 @@ impl Cohort<'_> {
         let prior = mix(0.5, self.others.blank.likelihood(&answers), self.others.likelihood(&answers));
         Copies {
             odds_against_chance: prior + likelihood(&voters, copies).0 - likelihood(&voters, 0.0).0,
-            odds_against_party: match self.others.have_line(&answers, noise) {
-                true => 0.0,
-                false => (prior + as_copies - self.others.likelihood_as_party(&group))
-                    .max(odds_against_discipline(&line, &group, noise)),
+            odds_against_party: if self.others.have_line(&answers, noise) {
+                0.0
+            } else {
+                (prior + as_copies - self.others.likelihood_as_party(&group))
+                    .max(odds_against_discipline(&line, &group, noise))
             },
             noise: self.noise(&line, &chances),
             line,

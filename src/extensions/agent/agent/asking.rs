@@ -84,9 +84,10 @@ impl ModelAgent {
         let digest = Digest::of(&document);
         let approval = self.client.approval(id).await?;
         if approval.status != ApprovalStatus::Approved {
-            let status = match approval.status == ApprovalStatus::Refused {
-                true => read_ending(&self.client, &approval).await?.name().to_owned(),
-                false => approval.status.to_string(),
+            let status = if approval.status == ApprovalStatus::Refused {
+                read_ending(&self.client, &approval).await?.name().to_owned()
+            } else {
+                approval.status.to_string()
             };
             return Err(wrong(format!("{id} is {status}; do not carry out its action")));
         }
@@ -109,9 +110,10 @@ impl ModelAgent {
     async fn own_request(&self, id: &str) -> Result<(ProposalNo, String), AgentError> {
         let id: ProposalNo = id.parse().map_err(|error| wrong(format!("`id`: {error}")))?;
         let document = self.client.document(id).await?;
-        match run::is_own(&document.body, self.id.as_str(), &self.key) {
-            true => Ok((id, String::from_utf8(document.body.to_vec()).map_err(wrong)?)),
-            false => Err(wrong(format!("you have not requested {id} with request_approval, so you cannot use it"))),
+        if run::is_own(&document.body, self.id.as_str(), &self.key) {
+            Ok((id, String::from_utf8(document.body.to_vec()).map_err(wrong)?))
+        } else {
+            Err(wrong(format!("you have not requested {id} with request_approval, so you cannot use it")))
         }
     }
 
@@ -121,11 +123,12 @@ impl ModelAgent {
             if let Some(earlier) = self.client.named_request(&self.id, name, Timestamp::MIN, has_name).await? {
                 let id = earlier.proposal_id;
                 let found = self.client.document(*id).await?.body;
-                return match is_request_for(&serde_json::from_slice(&found).map_err(wrong)?, document) {
-                    true => Ok(json!({"proposal_id": id, "status": earlier.status, "repeated": true})),
-                    false => Err(wrong(format!(
+                return if is_request_for(&serde_json::from_slice(&found).map_err(wrong)?, document) {
+                    Ok(json!({"proposal_id": id, "status": earlier.status, "repeated": true}))
+                } else {
+                    Err(wrong(format!(
                         "{id} has this `name`, but another action or other approvers; choose a new name"
-                    ))),
+                    )))
                 };
             }
             let jti = Digest::of(format!("approval/{name}/{attempt}")).to_string();

@@ -80,9 +80,10 @@ fn certainty(table: &ElectionTable<'_>, column: &Column) -> Option<Certainty> {
     }
     // Qualtrics can write the numbers of the answers instead of their texts.
     let is_asked = column.asks() || !column.code.is_empty();
-    Some(match is_asked || (different.len() > 1 && column.texts > column.numbers) {
-        true => Certainty::Plain,
-        false => Certainty::Weak,
+    Some(if is_asked || (different.len() > 1 && column.texts > column.numbers) {
+        Certainty::Plain
+    } else {
+        Certainty::Weak
     })
 }
 

@@ -264,9 +264,10 @@ impl Column {
 
     /// The text by which an option names this column and no other.
     pub(super) fn reference(&self) -> String {
-        match self.has_namesake || !name(&self.heading).is_ok_and(|it| it == self.heading) {
-            true => numbered(self.at),
-            false => self.heading.clone(),
+        if self.has_namesake || !name(&self.heading).is_ok_and(|it| it == self.heading) {
+            numbered(self.at)
+        } else {
+            self.heading.clone()
         }
     }
 
@@ -297,10 +298,7 @@ impl Column {
 
     /// The heading, or the position if there is none.
     pub(super) fn label(&self) -> String {
-        match self.heading.is_empty() {
-            true => numbered(self.at),
-            false => self.heading.clone(),
-        }
+        if self.heading.is_empty() { numbered(self.at) } else { self.heading.clone() }
     }
 
     /// Whether the heading is one of these, which are written without spaces and punctuation.

@@ -112,9 +112,10 @@ fn of_series(table: &ElectionTable<'_>, series: &ChoiceColumns) -> Option<TableQ
     let texts: u64 = columns.iter().map(|column| column.texts).sum();
     let numbers: u64 = columns.iter().map(|column| column.numbers).sum();
     let has_choices = series.are_said() || table.options.cells == Some(CellContent::Choices);
-    let wants_ticks = match series.are_said() {
-        true => table.options.cells == Some(CellContent::Approvals),
-        false => table.options.wants_approvals() || !table.options.candidates.is_empty(),
+    let wants_ticks = if series.are_said() {
+        table.options.cells == Some(CellContent::Approvals)
+    } else {
+        table.options.wants_approvals() || !table.options.candidates.is_empty()
     };
     let has_ticks = wants_ticks && columns.iter().all(|it| has_ticks(it) || ticks::has_marks(it));
     if has_ticks || (texts <= numbers && !(numbers > 0 && has_choices)) {

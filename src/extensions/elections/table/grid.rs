@@ -30,10 +30,8 @@ pub(super) fn guess(
     check_candidates(columns.len()).map_err(at_head)?;
     // Only ranks can be skipped.
     let said = table.options.cells.or(question.cells).or(table.options.skipped_ranks_max.map(|_| CellContent::Ranks));
-    let cells = said.unwrap_or_else(|| match ticks::are_ticks(table, &columns) {
-        true => CellContent::Approvals,
-        false => CellContent::Ranks,
-    });
+    let cells = said
+        .unwrap_or_else(|| if ticks::are_ticks(table, &columns) { CellContent::Approvals } else { CellContent::Ranks });
     check(table, question, voters, (cells, said.is_some()))?;
     let candidates = names(table, &columns, &question.prefix).map_err(at_head)?;
     let mut words = columns.iter().filter_map(|column| column.unranked.as_deref());

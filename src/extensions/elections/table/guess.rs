@@ -15,9 +15,10 @@ pub(super) fn reading(table: &mut ElectionTable<'_>) -> Result<ChosenReading, Un
     let question = find_question(table)?;
     let repeats = repeats::settle(table, &question.columns)?;
     let voters = VoterColumns::find(table, &question)?;
-    let mut cells = match question.has_candidate_columns() {
-        true => grid::guess(table, &question, &voters),
-        false => places::guess(table, &question, &voters),
+    let mut cells = if question.has_candidate_columns() {
+        grid::guess(table, &question, &voters)
+    } else {
+        places::guess(table, &question, &voters)
     }?;
     let (sums, replacements) = (table.source.sums.iter(), table.options.replacements.iter());
     let remarks = &mut cells.remarks;

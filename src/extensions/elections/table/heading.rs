@@ -157,9 +157,8 @@ pub(super) fn names_choice(heading: &str) -> bool {
 
 /// Returns a heading with a placeholder for the number at `at`.
 fn pattern(words: &[HeadingWord], at: usize, has_ids: bool) -> String {
-    let words = words.iter().enumerate().filter_map(|(place, word)| match place == at {
-        true => Some("\0"),
-        false => (has_ids || !word.is_id).then_some(word.text.as_str()),
+    let words = words.iter().enumerate().filter_map(|(place, word)| {
+        if place == at { Some("\0") } else { (has_ids || !word.is_id).then_some(word.text.as_str()) }
     });
     words.collect::<Vec<_>>().join(" ")
 }

@@ -65,9 +65,10 @@ impl Identities {
 
 fn fold(cell: &str, folded: &mut String) {
     folded.clear();
-    match cell.is_ascii() {
-        true => folded.extend(cell.split_ascii_whitespace()),
-        false => folded.extend(key(cell).split(' ')),
+    if cell.is_ascii() {
+        folded.extend(cell.split_ascii_whitespace())
+    } else {
+        folded.extend(key(cell).split(' '))
     }
     folded.make_ascii_lowercase();
     // Spreadsheets drop the zeros before a number.

@@ -96,13 +96,10 @@ fn check_are_rankings(table: &ElectionTable<'_>, question: &TableQuestion) -> Re
     let (repeating, _) = irregular_ballots(table, &question.columns);
     let has_names = columns.iter().any(|column| may_be_motion(column)) && repeating * 2 <= table.sample.len();
     let has_marks = are_ticks(table, &columns) && !has_names && columns[1..].iter().any(|it| !it.is_empty());
-    match has_marks || repeating >= table.sample.len().max(PATTERN_ROWS_LEAST) {
-        true => Err(FileFault::NoRankings.or_cells(&[if has_marks {
-            CellContent::Approvals
-        } else {
-            CellContent::Choices
-        }])),
-        false => Ok(()),
+    if has_marks || repeating >= table.sample.len().max(PATTERN_ROWS_LEAST) {
+        Err(FileFault::NoRankings.or_cells(&[if has_marks { CellContent::Approvals } else { CellContent::Choices }]))
+    } else {
+        Ok(())
     }
 }
 

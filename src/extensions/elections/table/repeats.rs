@@ -58,10 +58,10 @@ pub(super) fn settle(table: &mut ElectionTable<'_>, question: &[usize]) -> Resul
     let order = times::sort(table, question, &mut lines)?;
     let order =
         order.map(|column| format!("The column {:?} says which answer of a voter is the first.", quoted(&column)));
-    let others = lines.iter().filter(|_| which != All).flat_map(|lines| match which == First {
-        true => &lines[1..],
-        false => &lines[..lines.len() - 1],
-    });
+    let others = lines
+        .iter()
+        .filter(|_| which != All)
+        .flat_map(|lines| if which == First { &lines[1..] } else { &lines[..lines.len() - 1] });
     table.source.superseded = others.copied().collect();
     let effect = match (which, table.source.superseded.len()) {
         _ if lines.is_empty() => "No voter has several rows.".to_owned(),

@@ -91,9 +91,10 @@ impl<'t> TableRows<'t> {
     }
 
     pub(super) fn check_head(&self) -> Result<(), UncountableFile> {
-        match self.options.headings.is_none() && self.head.program.is_none() && self.head.rows.len() == 1 {
-            true => titles::check_is_no_title(&self.top),
-            false => Ok(()),
+        if self.options.headings.is_none() && self.head.program.is_none() && self.head.rows.len() == 1 {
+            titles::check_is_no_title(&self.top)
+        } else {
+            Ok(())
         }
     }
 
@@ -127,9 +128,10 @@ impl<'t> TableRows<'t> {
                 skipped.unfinished += 1;
             } else {
                 skipped.empty += std::mem::take(&mut empty);
-                let taken = match self.options.replacements.is_empty() {
-                    true => take(row),
-                    false => take(&row.mapped(|cell| self.options.replaced(cell))),
+                let taken = if self.options.replacements.is_empty() {
+                    take(row)
+                } else {
+                    take(&row.mapped(|cell| self.options.replaced(cell)))
                 };
                 taken.map_err(|fault| fault.at(row.line()))?;
                 continue;

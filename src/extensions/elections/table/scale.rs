@@ -75,10 +75,7 @@ pub(super) fn direction(text: &str) -> Option<BestNumber> {
     let said = tokens.iter().enumerate().filter_map(|(at, word)| {
         let is_best = BEST.contains(word);
         let number = (is_best || WORST.contains(word)).then(|| number_of(&tokens, at))??;
-        Some(match is_best == (number > 1) {
-            true => BestNumber::Highest,
-            false => BestNumber::Lowest,
-        })
+        Some(if is_best == (number > 1) { BestNumber::Highest } else { BestNumber::Lowest })
     });
     said.max()
 }

@@ -35,9 +35,10 @@ pub(super) fn check_numbers(table: &ElectionTable<'_>, columns: &[&Column]) -> R
     let greatest = table.sample.iter().filter_map(|row| columns.iter().filter_map(|it| it.rank(row.cell(it.at))).max());
     let (ballots, above) =
         greatest.fold((0, 0), |(all, above), rank| (all + 1, above + usize::from(rank > candidates)));
-    match above >= ballots.clamp(1, 2) && above * 5 >= ballots {
-        true => Err(seem_scores(format!("many ballots have numbers above {candidates}, the number of candidates"))),
-        false => Ok(()),
+    if above >= ballots.clamp(1, 2) && above * 5 >= ballots {
+        Err(seem_scores(format!("many ballots have numbers above {candidates}, the number of candidates")))
+    } else {
+        Ok(())
     }
 }
 

@@ -69,10 +69,7 @@ fn moments(cell: &str) -> Option<[Option<DateTime>; 2]> {
         "" | "t" | "z" | "tz" => hour?,
         _ => return None,
     };
-    let dates = match a > 31 {
-        true => [[a, b, c]; 2],
-        false => [[c, a, b], [c, b, a]],
-    };
+    let dates = if a > 31 { [[a, b, c]; 2] } else { [[c, a, b], [c, b, a]] };
     let elapsed = SignedDuration::from_secs((hour * 60 + minute - minutes_east(zone)) * 60 + second);
     Some(dates.map(|[year, month, day]| {
         let date = DateTime::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?, 0, 0, 0, 0);

@@ -67,9 +67,10 @@ pub(super) fn check(table: &ElectionTable<'_>) -> Result<(), FileFault> {
                 || is_unclear
                 || voters.iter().all(|column| column.is_ballot())
                 || (has_numbers && are_rankings(table, &voters))));
-    match has_labels && is_transposed {
-        true => Err(FileFault::Transposed.or_any([true, false].map(ReadFlag::Transpose))),
-        false => Ok(()),
+    if has_labels && is_transposed {
+        Err(FileFault::Transposed.or_any([true, false].map(ReadFlag::Transpose)))
+    } else {
+        Ok(())
     }
 }
 

@@ -112,10 +112,7 @@ impl<'d> Types<'d> {
     fn kind(&mut self, schema: &'d Value) -> FieldType {
         let document = self.document;
         if let Some((name, found)) = document.resolve(schema) {
-            return match document.members(found).is_empty() {
-                true => self.kind(found),
-                false => self.object(name, found),
-            };
+            return if document.members(found).is_empty() { self.kind(found) } else { self.object(name, found) };
         }
         let options = schema["oneOf"].as_array().or_else(|| schema["anyOf"].as_array());
         if let Some([null, other]) = options.map(Vec::as_slice)

@@ -49,10 +49,11 @@ pub(super) async fn answer(edge: &Arc<Edge>, head: &Parts, body: &[u8]) -> Handl
 fn cookies(head: &Parts, value: &str, seconds: i64) -> Vec<String> {
     let cookie = |name, value, seconds| format!("{name}={value}; Path=/; Max-Age={seconds}; HttpOnly; SameSite=Lax");
     let secure = |value, seconds| cookie(SECURE_COOKIE, value, seconds) + "; Secure";
-    match is_for_loopback(head) && is_from_page_without_https(head) {
+    if is_for_loopback(head) && is_from_page_without_https(head) {
         // Other browsers may still have a secure cookie, which would take precedence.
-        true => vec![cookie(LOCAL_COOKIE, value, seconds), secure("", 0)],
-        false => vec![secure(value, seconds)],
+        vec![cookie(LOCAL_COOKIE, value, seconds), secure("", 0)]
+    } else {
+        vec![secure(value, seconds)]
     }
 }
 

@@ -26,10 +26,7 @@ impl Action {
             start: CommandStart::Later { on_any_machine },
         })?;
         let changes = approved.changes(&action.shown);
-        match changes.is_empty() {
-            true => Ok(action),
-            false => Err(ActionError::Changed(changes.join("; "))),
-        }
+        if changes.is_empty() { Ok(action) } else { Err(ActionError::Changed(changes.join("; "))) }
     }
 }
 

@@ -178,10 +178,7 @@ impl<A: Clone + Eq> Gossip<A> {
     fn free_role(&self) -> NeighbourRole {
         let neighbours = self.neighbours.iter();
         let others = neighbours.filter(|it| it.role != NeighbourRole::Near);
-        match others.count() < NEIGHBOURS - NEAR_NEIGHBOURS {
-            true => NeighbourRole::Random,
-            false => NeighbourRole::Near,
-        }
+        if others.count() < NEIGHBOURS - NEAR_NEIGHBOURS { NeighbourRole::Random } else { NeighbourRole::Near }
     }
 
     /// The places of the neighbours with this role that can be replaced now, oldest first.

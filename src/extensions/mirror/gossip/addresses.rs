@@ -79,10 +79,7 @@ impl GossipSettings {
 
 /// The network that a caller or a server counts against.
 pub(super) fn network_of(address: SocketAddr) -> Network {
-    match is_public(address.ip()) {
-        true => Network::of(address.ip()),
-        false => Network::of_server(address),
-    }
+    if is_public(address.ip()) { Network::of(address.ip()) } else { Network::of_server(address) }
 }
 
 /// The HTTP clients for other mirrors. They follow no redirects.
@@ -98,23 +95,16 @@ impl MirrorClients {
         let private = |name: &str| io::Error::other(format!("{name} has no public address"));
         Ok(Self {
             peers: settings.peers.clone(),
-            for_peers: client(|http| match has_local_peer {
-                true => http.no_proxy(),
-                false => http,
-            })?,
+            for_peers: client(|http| if has_local_peer { http.no_proxy() } else { http })?,
             // A proxy would hide the network of a stranger.
-            for_strangers: client(|http| match settings.allows_private {
-                true => http.no_proxy(),
-                false => public_only(http, private),
-            })?,
+            for_strangers: client(
+                |http| if settings.allows_private { http.no_proxy() } else { public_only(http, private) },
+            )?,
         })
     }
 
     pub(super) fn of(&self, url: &MirrorUrl) -> Client {
-        match self.peers.contains(url) {
-            true => self.for_peers.clone(),
-            false => self.for_strangers.clone(),
-        }
+        if self.peers.contains(url) { self.for_peers.clone() } else { self.for_strangers.clone() }
     }
 }
 

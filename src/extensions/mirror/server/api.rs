@@ -77,9 +77,10 @@ impl CopyReader {
 
     /// A reader must not take a part of a list for all of it.
     fn check_filled(&self) -> Result<(), Box<Response>> {
-        match self.state.current.position.is_filled {
-            true => Ok(()),
-            false => Err(not_yet("this mirror has not read the whole list of decisions yet")),
+        if self.state.current.position.is_filled {
+            Ok(())
+        } else {
+            Err(not_yet("this mirror has not read the whole list of decisions yet"))
         }
     }
 
@@ -94,10 +95,7 @@ impl CopyReader {
         let gossip = self.mirror.gossip.status();
         let is_forked = gossip.forks.iter().any(|fork| !fork.is_retired);
         let head = self.log(origin)?.position.cosigned.as_ref();
-        note(head.map(|head| match is_forked {
-            true => head.note.clone(),
-            false => format!("{}{}", head.note, head.own_line),
-        }))
+        note(head.map(|head| if is_forked { head.note.clone() } else { format!("{}{}", head.note, head.own_line) }))
     }
 
     /// The list ends below the first closing that the mirror still waits for, so that a mirror of this one skips none.

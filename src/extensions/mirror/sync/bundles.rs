@@ -154,10 +154,7 @@ impl Follower {
         offers: &mut BundleOffers,
     ) -> SyncResult<()> {
         // Without a title, the source may have no text either. Then nobody else is asked for it.
-        let found = match closing.listed.title == NO_TITLE {
-            true => None,
-            false => self.copy_from_others(wanted, offers)?,
-        };
+        let found = if closing.listed.title == NO_TITLE { None } else { self.copy_from_others(wanted, offers)? };
         let found = match found {
             Some(found) => Ok(found),
             None => self.copy_from_source(wanted, servers)?,
@@ -367,10 +364,7 @@ fn write_file(
 fn only_disk_full(error: io::Error, path: &Path) -> FileResult<IntakeError> {
     let kind = error.kind();
     let error = MirrorFileError::at(path)(error);
-    match error.is_disk_full() {
-        true => Ok(IntakeError::Write(kind.into())),
-        false => Err(error),
-    }
+    if error.is_disk_full() { Ok(IntakeError::Write(kind.into())) } else { Err(error) }
 }
 
 /// Returns the title, and the answers that a node would give about the proposal at this closing.
@@ -396,10 +390,7 @@ struct StoppableFile {
 
 impl Read for StoppableFile {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        match self.stop.is_cancelled() {
-            true => Err(io::Error::other(SyncError::Stopped)),
-            false => self.file.read(buffer),
-        }
+        if self.stop.is_cancelled() { Err(io::Error::other(SyncError::Stopped)) } else { self.file.read(buffer) }
     }
 }
 

@@ -79,8 +79,9 @@ impl Follower {
 /// Fails if an item of a server's list differs from the closing's certificate.
 pub(super) fn check_listed(server: &SourceServer, listed: &Decision, it: &Statement) -> SyncResult<()> {
     let said = (*listed.proposal_id, listed.round, listed.index, listed.closed_at.0);
-    match said == (it.proposal, it.round, it.index.0, it.closed_at) && listed.outcome == it.outcome {
-        true => Ok(()),
-        false => Err(server.sent("a list of decisions", format!("it differs from the certificate of {}", it.proposal))),
+    if said == (it.proposal, it.round, it.index.0, it.closed_at) && listed.outcome == it.outcome {
+        Ok(())
+    } else {
+        Err(server.sent("a list of decisions", format!("it differs from the certificate of {}", it.proposal)))
     }
 }

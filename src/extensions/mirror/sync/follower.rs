@@ -54,10 +54,7 @@ impl NetworkWaiter {
     }
 
     pub(super) fn check_running(&self) -> SyncResult<()> {
-        match self.stop.is_cancelled() {
-            true => Err(SyncError::Stopped),
-            false => Ok(()),
-        }
+        if self.stop.is_cancelled() { Err(SyncError::Stopped) } else { Ok(()) }
     }
 }
 

@@ -103,10 +103,8 @@ impl Follower {
         let copy = &mut self.state.current;
         let signed = copy.history.as_ref().map(|it| it.checkpoint().ordinal.0);
         // Nobody signs the list. If it once had a false ordinal, that must not stay the position for ever.
-        let before = match is_whole {
-            true => copy.position.listed_through.min(signed.unwrap_or(0)),
-            false => copy.position.listed_through,
-        };
+        let before =
+            if is_whole { copy.position.listed_through.min(signed.unwrap_or(0)) } else { copy.position.listed_through };
         let through = match reading.uncertified_from {
             Some(ordinal) => ordinal.saturating_sub(1),
             None => reading.last.max(before),
@@ -187,10 +185,8 @@ impl Follower {
     }
 
     fn add(&mut self, server: &SourceServer, mut listed: Decision, reading: &mut ListReading) -> SyncResult<()> {
-        let answer = match listed.certified {
-            true => self.fetch_certificate(server, &listed)?,
-            false => CertificateAnswer::Absent,
-        };
+        let answer =
+            if listed.certified { self.fetch_certificate(server, &listed)? } else { CertificateAnswer::Absent };
         let certificate = match answer {
             CertificateAnswer::Found(certificate) => Some(*certificate),
             CertificateAnswer::Superseded => None,
@@ -310,8 +306,11 @@ impl Follower {
 
 /// The ordinal of the oldest closing in a page, which must be in order and below `above`.
 fn oldest_of(server: &SourceServer, page: &[Decision], above: u64) -> SyncResult<u64> {
-    page.iter().try_fold(above, |above, listed| match listed.ordinal < above {
-        true => Ok(listed.ordinal),
-        false => Err(server.sent("a list of decisions", "it is not in order")),
+    page.iter().try_fold(above, |above, listed| {
+        if listed.ordinal < above {
+            Ok(listed.ordinal)
+        } else {
+            Err(server.sent("a list of decisions", "it is not in order"))
+        }
     })
 }

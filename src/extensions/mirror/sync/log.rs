@@ -121,10 +121,7 @@ impl Follower {
             let page = self.network.wait(server.client.audit_entries(first, limit))??;
             page.entries.iter().zip(0..limit).map(|(it, _)| it.hash).collect()
         };
-        match entries.is_empty() {
-            true => Err(SyncError::Behind { endpoint: server.endpoint.clone() }),
-            false => Ok(entries),
-        }
+        if entries.is_empty() { Err(SyncError::Behind { endpoint: server.endpoint.clone() }) } else { Ok(entries) }
     }
 
     /// Either the source's log does not begin with the mirror's, or the source has sent other entries than it has signed.

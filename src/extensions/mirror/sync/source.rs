@@ -71,9 +71,10 @@ impl SourceServer {
             }
             Err(error) => return Err(error.into()),
         };
-        match found == expected {
-            true => Ok(server),
-            false => Err(SyncError::OtherCluster { endpoint: server.endpoint, found, expected }),
+        if found == expected {
+            Ok(server)
+        } else {
+            Err(SyncError::OtherCluster { endpoint: server.endpoint, found, expected })
         }
     }
 

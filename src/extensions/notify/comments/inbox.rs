@@ -88,17 +88,15 @@ impl CommentNews {
 
     /// The path of the page that shows the comments.
     pub(crate) fn page(&self) -> String {
-        match self.is_draft {
-            true => format!("drafts/{}", self.subject),
-            false => format!("{}/questions", self.subject),
-        }
+        if self.is_draft { format!("drafts/{}", self.subject) } else { format!("{}/questions", self.subject) }
     }
 
     /// Says how to read the comments in a terminal.
     pub(crate) fn command(&self) -> String {
-        match self.is_draft {
-            true => format!("Read and answer: aegis draft show {}", self.subject),
-            false => format!("Read and answer: aegis proposal comment {}", self.subject),
+        if self.is_draft {
+            format!("Read and answer: aegis draft show {}", self.subject)
+        } else {
+            format!("Read and answer: aegis proposal comment {}", self.subject)
         }
     }
 }
@@ -147,10 +145,7 @@ impl CommentInbox {
                 }
             }
         }
-        match is_changed {
-            true => self.keep(now),
-            false => Ok(()),
-        }
+        if is_changed { self.keep(now) } else { Ok(()) }
     }
 
     fn count(&mut self, empty: CommentNews, is_suggestion: bool) {
@@ -161,10 +156,7 @@ impl CommentInbox {
         }
         let news = self.file.waiting.entry(name).or_insert(empty);
         news.written_at = news.written_at.max(written_at);
-        match is_suggestion {
-            true => news.suggestions += 1,
-            false => news.comments += 1,
-        }
+        if is_suggestion { news.suggestions += 1 } else { news.comments += 1 }
     }
 
     /// Waits until a message is due. The call is cancel-safe.

@@ -186,9 +186,10 @@ impl Post {
         error: &DeliveryError,
     ) -> Result<Timestamp, NotifyError> {
         // Members enter their own addresses, so a wrong one must not raise an alert.
-        let pause = match RefusalCause::of(error) == RefusalCause::Recipient {
-            true => self.retries.fail_unreported(attempt, error),
-            false => self.retries.fail(attempt, error),
+        let pause = if RefusalCause::of(error) == RefusalCause::Recipient {
+            self.retries.fail_unreported(attempt, error)
+        } else {
+            self.retries.fail(attempt, error)
         };
         let again = pause.as_secs();
         let note = format!("cannot send mail to {whom}: {error}; next attempt in {again} s");

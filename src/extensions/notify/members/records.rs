@@ -85,10 +85,7 @@ impl MemberRecords {
 
     pub(super) fn forget_vote(&self, vote: &str) -> Result<(), StateError> {
         let folder = self.votes_folder().join(vote);
-        match self.has_vote(vote) {
-            true => fs::remove_dir_all(&folder).map_err(StateError::at(&folder)),
-            false => Ok(()),
-        }
+        if self.has_vote(vote) { fs::remove_dir_all(&folder).map_err(StateError::at(&folder)) } else { Ok(()) }
     }
 
     pub(super) fn has_journal(&self, vote: &str, announcement: &str) -> bool {

@@ -27,9 +27,10 @@ impl TryFrom<String> for DeviceName {
     fn try_from(name: String) -> Result<Self, String> {
         let name = name.trim();
         let fits = (1..=NAME_CHARS_MAX).contains(&name.chars().count());
-        match fits && !name.contains(char::is_control) {
-            true => Ok(Self(name.to_owned())),
-            false => Err(format!("the name of a device is one line of 1 to {NAME_CHARS_MAX} characters")),
+        if fits && !name.contains(char::is_control) {
+            Ok(Self(name.to_owned()))
+        } else {
+            Err(format!("the name of a device is one line of 1 to {NAME_CHARS_MAX} characters"))
         }
     }
 }

@@ -227,10 +227,7 @@ impl ListRequest {
         let (space, inviter) = (&manager.space, manager.inviter(registrar));
         let _turn = registrar.busy_spaces.enter(&space.id)?;
         let roster = inviter.roster(Some(&space.id)).await?;
-        let known = match self.namesakes {
-            true => Vec::new(),
-            false => roster.known(),
-        };
+        let known = if self.namesakes { Vec::new() } else { roster.known() };
         let rules = PlanRules {
             space: Some(space.id.clone()),
             adds_keys: false,
@@ -331,10 +328,7 @@ impl ListOutcome {
                 mail: None,
             }
         });
-        let understood = match is_typed {
-            true => Vec::new(),
-            false => sentences(&plan.understood),
-        };
+        let understood = if is_typed { Vec::new() } else { sentences(&plan.understood) };
         let problems = problems.map(|row| t!("registrar-problem-in-line", line = line(row.line), reason = row.reason));
         let problems: Vec<_> = problems.collect();
         let translated = |texts: &[Text]| texts.iter().map(|text| text.in_language(language)).collect();

@@ -73,10 +73,7 @@ impl SpaceManager {
     }
 
     fn check_is_here(&self, id: &AgentId) -> Result<(), JoinRefusal> {
-        match id.space().is_some_and(|space| space == self.space.id) {
-            true => Ok(()),
-            false => Err(unknown()),
-        }
+        if id.space().is_some_and(|space| space == self.space.id) { Ok(()) } else { Err(unknown()) }
     }
 
     /// The latest invitation of somebody in this space. Fails unless this manager could have asked for it.
@@ -88,10 +85,7 @@ impl SpaceManager {
             return Err(forbidden(t!("registrar-only-operator-can")));
         }
         let is_plain = latest.weight == 1 && latest.purpose == InvitationPurpose::Join;
-        match is_plain || self.agent.has_role(Role::Owner) {
-            true => Ok(latest),
-            false => Err(not_an_owner()),
-        }
+        if is_plain || self.agent.has_role(Role::Owner) { Ok(latest) } else { Err(not_an_owner()) }
     }
 }
 

@@ -138,10 +138,7 @@ async fn add_code(
     let is_first =
         member.more_kids.is_empty() && member.retired_kids.is_empty() && registrar.waiting_keys(member)?.is_empty();
     let has_just_joined = now() - member.registered_at.timestamp().as_second() < JOINING_SECONDS;
-    let wait = match is_first && has_just_joined {
-        true => Duration::ZERO,
-        false => WAIT,
-    };
+    let wait = if is_first && has_just_joined { Duration::ZERO } else { WAIT };
     let kid = registrar.queue_key(member, head.signer, proof, wait).await?;
     let notes = registrar.queue.key_notes();
     if notes.read(&kid)?.is_none() {

@@ -94,10 +94,7 @@ fn prefer_filled(headings: &mut [ColumnHeading], rows: &[SheetRow]) {
 
 /// Empty cells at the end do not count, since Excel saves thousands of them for a row with a colour.
 pub(super) fn check_width(row: &SheetRow) -> Result<(), UnreadableList> {
-    match row.filled_width() <= COLUMNS_MAX {
-        true => Ok(()),
-        false => Err(UnreadableList::TooManyColumns { line: row.line() }),
-    }
+    if row.filled_width() <= COLUMNS_MAX { Ok(()) } else { Err(UnreadableList::TooManyColumns { line: row.line() }) }
 }
 
 fn first_rows(sheet: Sheet<'_>) -> Result<Vec<SheetRow>, UnreadableList> {
@@ -111,10 +108,7 @@ fn first_rows(sheet: Sheet<'_>) -> Result<Vec<SheetRow>, UnreadableList> {
         check_width(row)?;
         head.push(row.shortened(COLUMNS_MAX));
     }
-    match head.is_empty() {
-        true => Err(UnreadableList::Empty),
-        false => Ok(head),
-    }
+    if head.is_empty() { Err(UnreadableList::Empty) } else { Ok(head) }
 }
 
 /// Returns the rows with a heading of names, and with the most known headings. Of equally good ones it takes the first, and

@@ -131,10 +131,7 @@ fn check_is_aligned(row: &SheetRow, layout: &ListLayout<'_>, name: &str) -> Resu
     let mail = layout.used.iter().find(|it| it.meaning == Meaning::Mail);
     let next = mail.and_then(|mail| layout.columns.get(mail.at + 1));
     let has_moved = |next: &ListColumn| next.kind != Some(HeadingKind::Mail) && address(row.cell(next.at)).is_some();
-    match name.contains('@') || next.is_some_and(has_moved) {
-        true => Err(RowFault::Misaligned),
-        false => Ok(()),
-    }
+    if name.contains('@') || next.is_some_and(has_moved) { Err(RowFault::Misaligned) } else { Ok(()) }
 }
 
 fn id(cell: &str) -> Result<AgentId, RowFault> {

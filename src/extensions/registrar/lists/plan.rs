@@ -109,10 +109,7 @@ impl From<&Agent> for KnownPerson {
             id: agent.agent_id.clone(),
             name: agent.name.clone(),
             fingerprint: None,
-            state: match is_gone {
-                true => KnownState::Removed,
-                false => KnownState::Joined,
-            },
+            state: if is_gone { KnownState::Removed } else { KnownState::Joined },
         }
     }
 }
@@ -138,9 +135,12 @@ impl MemberList {
         let mut rows = Vec::new();
         for (person, found) in self.people.into_iter().zip(matches) {
             let is_weighted = person.weight.is_some_and(|weight| weight != 1);
-            let found = found.and_then(|(step, id)| match is_weighted && !rules.allows_weights && step.has_link() {
-                true => Err(RowFault::WeightNotAllowed),
-                false => Ok((step, id)),
+            let found = found.and_then(|(step, id)| {
+                if is_weighted && !rules.allows_weights && step.has_link() {
+                    Err(RowFault::WeightNotAllowed)
+                } else {
+                    Ok((step, id))
+                }
             });
             let line = person.line;
             match found {
@@ -291,10 +291,7 @@ impl<'m> RowMatcher<'m> {
         for (rows, mut namesakes) in groups.into_values() {
             namesakes.retain(|known| !self.taken.contains(known.id));
             for (row, known, is_certain) in pair(self.people, rows, namesakes) {
-                self.matches[row] = match is_certain {
-                    true => known.found(),
-                    false => known.doubt(),
-                };
+                self.matches[row] = if is_certain { known.found() } else { known.doubt() };
                 self.taken.extend(is_certain.then_some(known.id));
             }
         }

@@ -169,9 +169,10 @@ impl JoinRules {
         }
         // Anybody can create a Google account with a company's email address, and keeps it after leaving the company.
         // Only the claim `hd` shows that a Google Workspace manages the account.
-        let domain = match parts(issuer).0 == GOOGLE {
-            true => claims.of_token("hd"),
-            false => email.and_then(|email| email.rsplit_once('@').map(|(_, domain)| domain)),
+        let domain = if parts(issuer).0 == GOOGLE {
+            claims.of_token("hd")
+        } else {
+            email.and_then(|email| email.rsplit_once('@').map(|(_, domain)| domain))
         };
         domain.is_some_and(|domain| contains(&self.domains, domain))
     }

@@ -47,9 +47,10 @@ impl ErasedAgents {
 
     /// Returns the time up to which nothing about an agent may be kept, in Unix seconds.
     pub(crate) fn until(&self, agent: &AgentId) -> Option<i64> {
-        match agent.space().is_some_and(|space| self.spaces.contains(&space)) {
-            true => Some(i64::MAX),
-            false => self.agents.get(agent).copied(),
+        if agent.space().is_some_and(|space| self.spaces.contains(&space)) {
+            Some(i64::MAX)
+        } else {
+            self.agents.get(agent).copied()
         }
     }
 }

@@ -279,10 +279,7 @@ impl MailDesk {
         let (_turn, space) = (self.turn(), self.folder.space_of(member));
         let subscription = space.subscription(member)?;
         let mut times = subscription.entered_at.iter().chain([&subscription.confirmed_at]);
-        match times.all(|at| *at <= until) {
-            true => space.erase(member),
-            false => Ok(()),
-        }
+        if times.all(|at| *at <= until) { space.erase(member) } else { Ok(()) }
     }
 }
 

@@ -267,9 +267,10 @@ pub(super) async fn page(
         let names = Names::read(api, ids).await?;
         reviewers.extend(ids.iter().map(|id| names.of(id)));
     }
-    let script = match !shell.signs && (rights.decides || rights.appeals_until.is_some()) {
-        true => Script::Stepping,
-        false => Script::Reading,
+    let script = if !shell.signs && (rights.decides || rights.appeals_until.is_some()) {
+        Script::Stepping
+    } else {
+        Script::Reading
     };
     let appellants = appeal.as_ref().map_or(0, |it| it.total);
     let is_open = rights.reviewers.is_some();

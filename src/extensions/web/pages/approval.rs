@@ -93,12 +93,11 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
     let may_answer = takes_answers && !shell.only_reads();
     let can_approve = may_answer && is_among(&approval.awaits);
     let can_refuse = can_approve || (may_answer && is_among(&approval.approved_by));
-    let (signed, digest) = match can_refuse {
-        true => {
-            let voting = SignedTexts::read(api, &proposal).await?;
-            (voting.members(&["title"])?, voting.digest())
-        }
-        false => Default::default(),
+    let (signed, digest) = if can_refuse {
+        let voting = SignedTexts::read(api, &proposal).await?;
+        (voting.members(&["title"])?, voting.digest())
+    } else {
+        Default::default()
     };
     let vote = last_vote(api, reader, &proposal).await?;
     let proof = match proposal.state.outcome {
@@ -112,9 +111,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
     };
     let approvers = [&approval.approved_by, &approval.refused_by, &approval.awaits];
     let ids = approvers.into_iter().flatten().map(AgentId::as_str);
-    let report = match approval.status == ApprovalStatus::Used {
-        true => read_if_visible(api, governance::EFFECTIVENESS.of(id).stale()).await?,
-        false => None,
+    let report = if approval.status == ApprovalStatus::Used {
+        read_if_visible(api, governance::EFFECTIVENESS.of(id).stale()).await?
+    } else {
+        None
     };
     let reporter = report.as_ref().map(|report| report.by.to_string());
     let ids = ids.chain(reporter.as_deref()).chain([approval.requester.as_str()]);
@@ -131,10 +131,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
     };
     let until = approval.until.timestamp();
     let (mark, progress) = state(&approval, &proposal);
-    let advice = match takes_answers {
-        true => AdviceView::read(api, &shell, id).await,
-        false => AdviceView::default(),
-    };
+    let advice = if takes_answers { AdviceView::read(api, &shell, id).await } else { AdviceView::default() };
     let page = ApprovalPage {
         id: id.to_string(),
         requester: names.of(&approval.requester),
@@ -145,9 +142,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         use_until: approval.use_until.filter(|_| is_usable).map(Moment::from),
         used_at: proposal.state.executed_at.map(Moment::from),
         report: report.map(|report| {
-            let mark = match report.effective {
-                true => StateMark::good(t!("approval-succeeded")),
-                false => StateMark::bad(t!("approval-failed")),
+            let mark = if report.effective {
+                StateMark::good(t!("approval-succeeded"))
+            } else {
+                StateMark::bad(t!("approval-failed"))
             };
             (mark, names.of(&report.by), sentence(&report.report).to_text())
         }),
@@ -217,10 +215,7 @@ fn own_answer(approval: &ApprovalDetails, reader: &str, takes_answers: bool) -> 
 }
 
 fn people(approval: &ApprovalDetails, names: &Names, takes_answers: bool) -> Vec<ApproverRow> {
-    let silent = match takes_answers {
-        true => t!("approval-not-answered"),
-        false => t!("approval-did-not-answer"),
-    };
+    let silent = if takes_answers { t!("approval-not-answered") } else { t!("approval-did-not-answer") };
     let answers = [
         (&approval.approved_by, "is", t!("approval-approved")),
         (&approval.refused_by, "is no", t!("approval-has-refused")),

@@ -109,26 +109,28 @@ impl BallotView {
             1 => hint,
             seats => Text::paragraph([t!("ballot-elected", seats), hint]),
         };
-        let options: Vec<BallotOption> = match has_options {
-            true => proposal
+        let options: Vec<BallotOption> = if has_options {
+            proposal
                 .options()
                 .iter()
                 .map(|option| BallotOption {
                     id: option.id().to_owned(),
                     name: labels.name(option.id()).to_text(),
-                    gloss: match labels.label(option.id()).is_some_and(is_foreign_none) {
-                        true => t!("ballot-none-of-these"),
-                        false => Text::default(),
+                    gloss: if labels.label(option.id()).is_some_and(is_foreign_none) {
+                        t!("ballot-none-of-these")
+                    } else {
+                        Text::default()
                     },
                     cost: match option {
                         DocumentOption::Costly { cost, .. } => Some(*cost),
                         DocumentOption::Named(_) => None,
                     },
                 })
-                .collect(),
-            false => [("for", t!("side-for")), ("against", t!("side-against"))]
+                .collect()
+        } else {
+            [("for", t!("side-for")), ("against", t!("side-against"))]
                 .map(|(id, name)| BallotOption { id: id.to_owned(), name, gloss: Text::default(), cost: None })
-                .into(),
+                .into()
         };
         Self {
             kind,

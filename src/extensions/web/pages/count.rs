@@ -98,10 +98,8 @@ impl VoteCount {
     /// The sides with the shares that are compared with the threshold.
     fn deciding_sides(&self) -> CountTable {
         let shares = DecidingShares::of(&self.results);
-        let heading = match shares.is_some_and(|shares| shares.is_weighted) {
-            true => t!("count-share-weight"),
-            false => t!("count-share"),
-        };
+        let heading =
+            if shares.is_some_and(|shares| shares.is_weighted) { t!("count-share-weight") } else { t!("count-share") };
         let threshold = self.results.threshold.0;
         let written = |share| percent_beside(share, threshold);
         let cells = shares.map(|shares| {

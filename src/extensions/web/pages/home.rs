@@ -150,10 +150,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         has_more,
         tasks: tasks.into_iter().map(task).collect(),
         changeable: changeable.into_iter().map(task).collect(),
-        others: match voter.is_some() && !has_more {
-            true => others(api, &shell, &open).await?,
-            false => Vec::new(),
-        },
+        others: if voter.is_some() && !has_more { others(api, &shell, &open).await? } else { Vec::new() },
         urgent,
         meetings,
         drafts: RecentDrafts::read(api, &shell).await?,

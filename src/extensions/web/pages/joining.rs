@@ -89,10 +89,7 @@ pub(super) async fn keys(api: &dyn Api, mut shell: Shell, request: &BrowserReque
     // The node has caught up by now, so a replacement that was refused a moment ago is gone.
     shell.replacement = Replacement::read(api, request.reader).await?;
     // `aegis ui` signs with a key file, so the keys of the browser do not matter there.
-    let script = match shell.signs {
-        true => Script::Reading,
-        false => Script::Keys,
-    };
+    let script = if shell.signs { Script::Reading } else { Script::Keys };
     let page = KeysPage { member, registrar, shell };
     let origin = registrar.origin.as_deref();
     Ok(HtmlPage::render(page.shell.language, 200, &page, script, origin))

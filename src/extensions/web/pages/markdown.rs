@@ -42,10 +42,7 @@ impl Description {
 
     /// A description that only repeats the title is left out.
     pub(super) fn new(title: &str, text: &str) -> Self {
-        Self(match text == title {
-            true => String::new(),
-            false => visible(text),
-        })
+        Self(if text == title { String::new() } else { visible(text) })
     }
 
     pub(super) const fn is_empty(&self) -> bool {
@@ -169,10 +166,7 @@ impl MarkdownWriter<'_> {
 
     fn paragraph(&mut self, range: Range<usize>, elements: &[MarkdownElement<'_>]) -> fmt::Result {
         let range = self.trimmed(range);
-        match range.is_empty() {
-            true => Ok(()),
-            false => self.text_block("p", range, elements),
-        }
+        if range.is_empty() { Ok(()) } else { self.text_block("p", range, elements) }
     }
 
     fn text_block(&mut self, name: &str, range: Range<usize>, elements: &[MarkdownElement<'_>]) -> fmt::Result {
@@ -195,10 +189,7 @@ impl MarkdownWriter<'_> {
         if typed.contains('\n') || !text.starts_with(BLANK) || text.trim().is_empty() {
             return None;
         }
-        let name = match level <= *self.top_heading.get_or_insert(level) {
-            true => "h2",
-            false => "h3",
-        };
+        let name = if level <= *self.top_heading.get_or_insert(level) { "h2" } else { "h3" };
         let text = self.trimmed(range.end - text.len()..range.end);
         Some(self.text_block(name, text, elements))
     }
@@ -369,9 +360,8 @@ fn between_marks(typed: &str, mark: char) -> Option<&str> {
 /// Whether a mark after this text can begin an element. In `2*3*4`, in `Mieter*innen` and in an address, the marks
 /// belong to the word. Unless the check is strict, scripts without spaces can have marks inside a sentence.
 fn begins_word(before: &str, is_strict: bool) -> bool {
-    let can_precede = |char: char| match char.is_ascii() {
-        true => "([\"'".contains(char),
-        false => !(char.is_numeric() || is_strict && char.is_alphabetic()),
+    let can_precede = |char: char| {
+        if char.is_ascii() { "([\"'".contains(char) } else { !(char.is_numeric() || is_strict && char.is_alphabetic()) }
     };
     word(before.chars().rev()).is_some_and(|word| {
         let mut unmarked = word.chars().filter(|char| !MARKS.contains(char));
@@ -386,9 +376,10 @@ fn ends_word(before: &str, after: &str) -> bool {
         return false;
     };
     let is_joined = |char: char| char.is_ascii_alphanumeric() || char.is_numeric();
-    match before.contains('/') {
-        true => !after.contains(|char: char| char.is_ascii_alphanumeric()),
-        false => !after.trim_start_matches(MARKS).starts_with(is_joined),
+    if before.contains('/') {
+        !after.contains(|char: char| char.is_ascii_alphanumeric())
+    } else {
+        !after.trim_start_matches(MARKS).starts_with(is_joined)
     }
 }
 

@@ -48,10 +48,7 @@ pub(super) async fn respond(api: &dyn Api, shell: Shell, request: &BrowserReques
 
 /// The script of a page whose forms sign commands.
 const fn acting_script(shell: &Shell) -> Script {
-    match shell.member.is_some() && !shell.signs {
-        true => Script::Acting,
-        false => Script::Reading,
-    }
+    if shell.member.is_some() && !shell.signs { Script::Acting } else { Script::Reading }
 }
 
 /// The name of a role, and what it allows.

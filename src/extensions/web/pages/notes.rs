@@ -136,10 +136,7 @@ impl Note {
     fn of_suggestion(suggestion: &Suggestion, texts: &DraftChars, names: &Names) -> Self {
         let (field, text) = (suggestion.field, texts.of(suggestion.field));
         let splices = &suggestion.splices;
-        let together = match splices.len() > CHANGES_APART_MAX {
-            true => splices.len(),
-            false => 1,
-        };
+        let together = if splices.len() > CHANGES_APART_MAX { splices.len() } else { 1 };
         let changes = splices.chunks(together);
         Self {
             id: suggestion.id.clone(),

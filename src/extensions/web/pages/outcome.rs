@@ -204,11 +204,9 @@ fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<Text> {
         Some(Outcome::Approved | Outcome::Rejected | Outcome::NoConsensus) => {
             let results = count.map(|count| &count.results);
             let sides = results.filter(|results| !results.hidden && proposal.options().is_empty());
-            let tie =
-                sides.and_then(|results| is_tie_approved(results, outcome)).map(|is_approved| match is_approved {
-                    true => t!("outcome-against-equal-tie"),
-                    false => t!("outcome-against-equal-tie-does"),
-                });
+            let tie = sides.and_then(|results| is_tie_approved(results, outcome)).map(|is_approved| {
+                if is_approved { t!("outcome-against-equal-tie") } else { t!("outcome-against-equal-tie-does") }
+            });
             let support = sides.and_then(brief_support);
             return support.into_iter().chain(tie).collect();
         }
@@ -256,9 +254,10 @@ impl ProposalRow {
         for proposal in proposals {
             // Only the full result has the votes of options, and says what a budget has funded.
             let has_ended = matches!(outcome_of(&proposal), Some(Outcome::Approved | Outcome::NoConsensus));
-            let count = match has_ended && !proposal.options().is_empty() {
-                true => unless_unreadable(VoteCount::read(api, &proposal).await)?.flatten(),
-                false => None,
+            let count = if has_ended && !proposal.options().is_empty() {
+                unless_unreadable(VoteCount::read(api, &proposal).await)?.flatten()
+            } else {
+                None
             };
             let certainty = Certainty::of(shell, &proposal);
             rows.push(Self {

@@ -104,9 +104,10 @@ impl Turnout {
         let (voted, heads) = (count.total_votes, count.breakdown);
         let sides =
             [(t!("side-for"), heads.r#for), (t!("side-against"), heads.against), (t!("side-abstain"), heads.abstain)];
-        let is_complete = match voters.links_to_absent {
-            true => voted == size && count.delegated > 0,
-            false => voters.absent.is_empty() && !voters.represented.is_empty(),
+        let is_complete = if voters.links_to_absent {
+            voted == size && count.delegated > 0
+        } else {
+            voters.absent.is_empty() && !voters.represented.is_empty()
         };
         let waits = is_complete && ends_with_last_ballot(api, proposal).await?;
         let mut heading = t!("home-voted", voted, size).figures();
@@ -135,9 +136,10 @@ impl Turnout {
             chart,
             is_hidden: results.hidden,
             hold: HoldProgress::of(proposal, Timestamp::now()),
-            count: match proposal.options().is_empty() {
-                true => sides.map(|(side, votes)| (side, figure(votes))).into(),
-                false => Vec::new(),
+            count: if proposal.options().is_empty() {
+                sides.map(|(side, votes)| (side, figure(votes))).into()
+            } else {
+                Vec::new()
             },
         })
     }

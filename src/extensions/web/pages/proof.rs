@@ -107,9 +107,10 @@ impl Proof {
             elected: spaced(&state.elected),
             tied: spaced(&state.tied),
             own_vote: own_vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),
-            subject: match proposal.r#type == ProposalType::Approval {
-                true => t!("proof-about-request-title"),
-                false => t!("proof-about-text-shown-here"),
+            subject: if proposal.r#type == ProposalType::Approval {
+                t!("proof-about-request-title")
+            } else {
+                t!("proof-about-text-shown-here")
             },
             is_certified: state.certified,
             is_hidden: state.hidden,

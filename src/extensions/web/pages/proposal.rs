@@ -151,9 +151,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         let voting = SignedTexts::read(api, &proposal).await?;
         page.remarks.extend(voting.effect().remark().map(Text::sentence));
         let progress = VotingProgress::read(api, &proposal).await?;
-        let shown_elsewhere: &[&str] = match page.description.is_empty() {
-            true => &["title", "justification"],
-            false => &["title", "description", "justification"],
+        let shown_elsewhere: &[&str] = if page.description.is_empty() {
+            &["title", "justification"]
+        } else {
+            &["title", "description", "justification"]
         };
         page.digest = voting.digest();
         page.signed = voting.members(shown_elsewhere)?;

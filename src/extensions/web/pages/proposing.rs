@@ -149,10 +149,8 @@ impl ProposePage {
     }
 
     fn results(&self) -> Vec<(&'static str, Text)> {
-        let mut offered = choices::listed(match self.fields.has("meeting") {
-            true => choices::RESULTS_IN_MEETING,
-            false => choices::RESULTS,
-        });
+        let mut offered =
+            choices::listed(if self.fields.has("meeting") { choices::RESULTS_IN_MEETING } else { choices::RESULTS });
         offered.retain(|(value, _)| self.offers_secret || *value != "secret");
         // With visible answers, one dead phone keeps a vote open. An amendment needs the setting of its motion.
         offered.retain(|(value, _)| *value != "always" || self.fields.get("results") == "always");
@@ -196,10 +194,7 @@ impl ProposePage {
     }
 
     const fn class_of_rounds(&self) -> &'static str {
-        match self.offers_rounds {
-            true => "short",
-            false => "short for-sides for-confidence",
-        }
+        if self.offers_rounds { "short" } else { "short for-sides for-confidence" }
     }
 
     fn periods(&self) -> Vec<(String, Text)> {
@@ -216,10 +211,7 @@ fn is_same(value: impl AsRef<str>, chosen: impl AsRef<str>) -> bool {
 }
 
 fn parse(shell: &Shell, form: &str) -> ProposalFields {
-    let zone = match shell.signs {
-        true => TimeZone::system(),
-        false => TimeZone::UTC,
-    };
+    let zone = if shell.signs { TimeZone::system() } else { TimeZone::UTC };
     ProposalFields::parse(form, zone)
 }
 

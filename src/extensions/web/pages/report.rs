@@ -105,9 +105,6 @@ pub(super) async fn page(
         title: proposal.core.title,
         shell,
     };
-    let script = match page.is_possible && !page.shell.signs {
-        true => Script::Stepping,
-        false => Script::Reading,
-    };
+    let script = if page.is_possible && !page.shell.signs { Script::Stepping } else { Script::Reading };
     Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }

@@ -122,11 +122,8 @@ fn live(shell: &Shell, proposal: &Proposal, proof: &Proof) -> Live {
         proposal.status.known(),
         Some(Status::Approved | Status::Executed | Status::Appealed | Status::Escalated | Status::Halted)
     );
-    let pause = match proof.is_awaited() {
-        true => Some(OFTEN),
-        // `aegis ui` would count all ballots again for each request.
-        false => (may_change && !shell.signs).then_some(SELDOM),
-    };
+    // `aegis ui` would count all ballots again for each request.
+    let pause = if proof.is_awaited() { Some(OFTEN) } else { (may_change && !shell.signs).then_some(SELDOM) };
     let (state, is_appealed) = (&proposal.state, proposal.status == Status::Appealed);
     let outcome = state.outcome.as_ref().map(ToString::to_string);
     let stage = format!("{} {} {is_appealed}", state.round, outcome.unwrap_or_default());

@@ -56,10 +56,7 @@ impl FoundText {
 /// Searches texts. The API would read all agents to search their names, so the page asks the list of members instead.
 fn target(shell: &Shell, query: &str, cursor: Option<&str>) -> Target<SearchResults> {
     // Reasons can be searched from the same level on as they can be erased.
-    let kinds = match shell.level.erases_texts() {
-        true => "titles,texts,reasons",
-        false => "titles,texts",
-    };
+    let kinds = if shell.level.erases_texts() { "titles,texts,reasons" } else { "titles,texts" };
     let target = search::SEARCH.target().with("q", query).with("in", kinds);
     target.with_some("cursor", cursor)
 }

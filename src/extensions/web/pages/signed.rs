@@ -34,14 +34,15 @@ impl SignedTexts {
             let voting: Voting = read(api, proposals::VOTING.of(id)).await?;
             (voting.document, voting.terms)
         };
-        match proposal.is_of(document.as_bytes()) {
-            true => Ok(Self { document, terms }),
-            false => Err(ApiError {
+        if proposal.is_of(document.as_bytes()) {
+            Ok(Self { document, terms })
+        } else {
+            Err(ApiError {
                 status: 409,
                 code: "mismatch".to_owned(),
                 detail: "the node shows another text than the one that you would sign".to_owned(),
                 reason: None,
-            }),
+            })
         }
     }
 
@@ -70,11 +71,10 @@ pub(super) fn members(part: &str, object: &str, shown_elsewhere: &[&str]) -> Res
         if shown_elsewhere.contains(&name.as_str()) {
             continue;
         }
-        let text = match value.get().starts_with('"') {
-            true => parse::<String>(value.get())?,
-            false => {
-                canonicalize(value.get(), DEPTH_MAX).map_err(|error| ApiError::unreadable("a signed text", &error))?
-            }
+        let text = if value.get().starts_with('"') {
+            parse::<String>(value.get())?
+        } else {
+            canonicalize(value.get(), DEPTH_MAX).map_err(|error| ApiError::unreadable("a signed text", &error))?
         };
         members.push((format!("{part}.{name}"), text));
     }

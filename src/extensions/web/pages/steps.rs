@@ -77,9 +77,6 @@ pub(super) async fn page(
         step,
         shell,
     };
-    let script = match page.is_possible && !page.shell.signs {
-        true => Script::Stepping,
-        false => Script::Reading,
-    };
+    let script = if page.is_possible && !page.shell.signs { Script::Stepping } else { Script::Reading };
     Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }

@@ -93,9 +93,10 @@ impl<'c> BudgetElection<'c> {
     }
 
     fn count(&self, completion: Completion) -> FundedOptions {
-        let counted = match self.is_exact {
-            true => exact::count(self.costs, completion.budget, &self.approvals),
-            false => rounded::count(self.costs, completion.budget, &self.approvals),
+        let counted = if self.is_exact {
+            exact::count(self.costs, completion.budget, &self.approvals)
+        } else {
+            rounded::count(self.costs, completion.budget, &self.approvals)
         };
         FundedOptions {
             completion: Some(completion),

@@ -18,9 +18,12 @@ fn naive(seats: usize, rankings: &[&[OptionNo]]) -> (Vec<OptionNo>, Vec<Votes>) 
     continuing.dedup();
     let (mut elected, mut transferred, mut stages) = (Vec::new(), Vec::new(), Vec::<Votes>::new());
     loop {
-        let votes_of = |option: &OptionNo| match transferred.contains(option) {
-            true => quota,
-            false => papers.iter().filter(|it| it.1 == Some(option)).map(|it| it.2).sum(),
+        let votes_of = |option: &OptionNo| {
+            if transferred.contains(option) {
+                quota
+            } else {
+                papers.iter().filter(|it| it.1 == Some(option)).map(|it| it.2).sum()
+            }
         };
         let all = continuing.iter().chain(&elected);
         let votes: Votes = all.map(|option| (*option, votes_of(option))).collect();

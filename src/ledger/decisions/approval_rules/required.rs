@@ -113,8 +113,9 @@ pub(crate) fn check_required_rule(
     space: Option<&SpaceId>,
     settings: &ProposalSettings,
 ) -> Result<(), CommandError> {
-    match settings.rule.is_none() && settings.signer.is_none() && requires_rules(archive, space)? {
-        true => Err(Refusal::violation("approval_rule", Reason::RuleRequired).into()),
-        false => Ok(()),
+    if settings.rule.is_none() && settings.signer.is_none() && requires_rules(archive, space)? {
+        Err(Refusal::violation("approval_rule", Reason::RuleRequired).into())
+    } else {
+        Ok(())
     }
 }

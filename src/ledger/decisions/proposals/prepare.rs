@@ -49,9 +49,10 @@ impl Ledger {
         let clock = self.core.clock_at(tx.time);
         self.check_author(principal, signature, digest, clock)?;
         let document = Document::parse_at(self.core.level, text)?;
-        let settings = match self.core.level.reads_settings() {
-            true => ProposalSettings::read(document.settings.as_deref(), self.core.level)?,
-            false => ProposalSettings::default(),
+        let settings = if self.core.level.reads_settings() {
+            ProposalSettings::read(document.settings.as_deref(), self.core.level)?
+        } else {
+            ProposalSettings::default()
         };
         let space = self.space_for(principal, &document)?;
         let item = self.admit_item(tx, (principal, signature.is_some()), text, &document, &settings)?;

@@ -50,10 +50,7 @@ impl Ledger {
         }
         let mut votes = electorate.electors.iter().map(|it| (it.power, it.credits));
         let first = votes.next();
-        match votes.all(|other| Some(other) == first) {
-            true => Ok(()),
-            false => Err(weaker_method(document.category, method)),
-        }
+        if votes.all(|other| Some(other) == first) { Ok(()) } else { Err(weaker_method(document.category, method)) }
     }
 }
 

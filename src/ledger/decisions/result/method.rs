@@ -150,9 +150,10 @@ impl OptionVote<'_> {
             Some(valid) => totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option)),
             None => (totals.winners(self.seats()), None),
         };
-        let count = match run_off.is_none() && self.has_one_winner(&winners) {
-            true => MethodResult::Totals(totals),
-            false => MethodResult::SeatTotals(totals.into()),
+        let count = if run_off.is_none() && self.has_one_winner(&winners) {
+            MethodResult::Totals(totals)
+        } else {
+            MethodResult::SeatTotals(totals.into())
         };
         ((count, winners), run_off)
     }
@@ -171,9 +172,10 @@ impl OptionVote<'_> {
             return (MethodResult::Runoff(runoff), Winners { elected, tied });
         }
         let (runoff, winners) = count::runoff_winners(self.options(), ballots);
-        match self.has_one_winner(&winners) {
-            true => (MethodResult::Runoff(runoff), winners),
-            false => (MethodResult::TiedRunoff(runoff.into()), winners),
+        if self.has_one_winner(&winners) {
+            (MethodResult::Runoff(runoff), winners)
+        } else {
+            (MethodResult::TiedRunoff(runoff.into()), winners)
         }
     }
 
@@ -184,14 +186,16 @@ impl OptionVote<'_> {
             let (order, winners) = count::schulze_seats(self.options(), self.seats(), ballots);
             return (MethodResult::SchulzeOrder(order), winners);
         }
-        let schulze = match self.counts_exactly() {
-            true => count::schulze(self.options(), ballots),
-            false => count::schulze_by_support(self.options(), ballots),
+        let schulze = if self.counts_exactly() {
+            count::schulze(self.options(), ballots)
+        } else {
+            count::schulze_by_support(self.options(), ballots)
         };
         let winners = Winners::of_order([schulze.winners.clone()], 1);
-        match self.has_one_winner(&winners) {
-            true => (MethodResult::Schulze(schulze), winners),
-            false => (MethodResult::SchulzeOrder(schulze.into()), winners),
+        if self.has_one_winner(&winners) {
+            (MethodResult::Schulze(schulze), winners)
+        } else {
+            (MethodResult::SchulzeOrder(schulze.into()), winners)
         }
     }
 

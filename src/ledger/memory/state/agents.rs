@@ -100,9 +100,10 @@ impl Agents {
     }
 
     fn note(&mut self, agent: &AgentSummary) {
-        match agent.standing.may_vote() {
-            true => self.idle.remove(&agent.no),
-            false => self.idle.insert(agent.no),
+        if agent.standing.may_vote() {
+            self.idle.remove(&agent.no)
+        } else {
+            self.idle.insert(agent.no)
         };
         let is_gone = agent.is_guest() && agent.standing.is_final() && agent.id.host().is_some();
         if is_gone && !self.rekeyed.contains(&agent.no) {

@@ -79,10 +79,7 @@ impl Record for SpaceRecord {
     const NAME: &'static str = "space";
 
     fn encode(&self) -> Vec<u8> {
-        let stored = match self.is_deleted {
-            true => StoredSpace::Deleted(self),
-            false => StoredSpace::V1(self),
-        };
+        let stored = if self.is_deleted { StoredSpace::Deleted(self) } else { StoredSpace::V1(self) };
         codec::encode(&stored, self.usual_bytes())
     }
 

@@ -54,10 +54,7 @@ impl Ledger {
         }
         let earlier = record.invitations.iter();
         let mut refusals = earlier.filter_map(|earlier| earlier.ended_as(InvitationEnd::Refused));
-        match refusals.any(is_recent) {
-            true => Err(InvitationFault::RefusedLately.into()),
-            false => Ok(()),
-        }
+        if refusals.any(is_recent) { Err(InvitationFault::RefusedLately.into()) } else { Ok(()) }
     }
 
     /// Remembers that an agent has special rights. Called before a change that can take them away.
@@ -118,10 +115,7 @@ fn has_answered_approval(tx: &Transaction<'_>, id: &AgentId) -> Result<bool, Arc
     let mut visit = |row_key: &[u8], _: &[u8]| {
         let number = row_key.get(prefix.len()..).and_then(<[u8]>::first_chunk);
         proposals.extend(number.map(|bytes| ProposalNo(u64::from_be_bytes(*bytes))));
-        match proposals.len() < BALLOTS_SEARCHED_MAX {
-            true => ControlFlow::Continue(()),
-            false => ControlFlow::Break(()),
-        }
+        if proposals.len() < BALLOTS_SEARCHED_MAX { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     };
     let (table, order) = (Table::VotesByVoter, ScanOrder::Descending);
     tx.archive.scan(table, &prefix, end.as_deref(), order, &mut visit)?;

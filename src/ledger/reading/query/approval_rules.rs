@@ -30,10 +30,7 @@ pub fn approval_rules(
         let rule = Some(key::rule_of(row_key).to_vec());
         let is_newest = *last.borrow() != rule;
         last.replace(rule);
-        let record = match is_newest {
-            true => Some(ApprovalRuleRecord::decode(value)?),
-            false => None,
-        };
+        let record = if is_newest { Some(ApprovalRuleRecord::decode(value)?) } else { None };
         let record = record.filter(|rule| rule.ended_at.is_none());
         Ok((row_key.to_vec(), record.map(|rule| (row_key.to_vec(), rule))))
     })
@@ -103,10 +100,7 @@ pub(super) fn each_member(
     let to = space.and_then(|_| key::after_prefix(&from));
     AgentSummary::each(archive, &from, to.as_deref(), |_, agent| {
         let is_member = space.is_some() || space_of_agent(archive, &agent.id)?.is_none();
-        match is_member {
-            true => visit(agent),
-            false => Ok(()),
-        }
+        if is_member { visit(agent) } else { Ok(()) }
     })
 }
 

@@ -28,9 +28,10 @@ pub fn counted_departures(
     closing: &ClosingRecord,
 ) -> Result<Vec<Departure>, ArchiveError> {
     let result = archive.get(Table::Results, &key::number(ordinal.0))?;
-    match result.is_some_and(|text| FullResult::kept(text).has_departures()) {
-        true => Transaction::reading(archive).departures(closing.proposal, closing.round),
-        false => Ok(Vec::new()),
+    if result.is_some_and(|text| FullResult::kept(text).has_departures()) {
+        Transaction::reading(archive).departures(closing.proposal, closing.round)
+    } else {
+        Ok(Vec::new())
     }
 }
 

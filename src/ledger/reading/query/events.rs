@@ -58,10 +58,7 @@ pub fn events_for(
 
 impl EventReader {
     fn page(self, archive: &dyn Archive) -> Result<EventsPage, ArchiveError> {
-        let next = match self.events.len() < self.limit {
-            true => core(archive)?.events.max(self.from),
-            false => self.next,
-        };
+        let next = if self.events.len() < self.limit { core(archive)?.events.max(self.from) } else { self.next };
         let has_gap = next.saturating_sub(self.from) > as_u64(self.events.len());
         let oldest = if has_gap { oldest_event(archive)? } else { None };
         Ok(match oldest {

@@ -112,9 +112,10 @@ impl Business<'_> {
     }
 
     fn step_of_overtaken(&self, motion: &AgendaItem) -> NextStep {
-        Ok(match self.can_change(motion)? {
-            true => Some(Ok(ItemStep::Move)),
-            false => self.passed_amendment(motion.proposal)?.map(|_| Err(ItemObstacle::Overtaken)),
+        Ok(if self.can_change(motion)? {
+            Some(Ok(ItemStep::Move))
+        } else {
+            self.passed_amendment(motion.proposal)?.map(|_| Err(ItemObstacle::Overtaken))
         })
     }
 

@@ -60,10 +60,7 @@ impl Rows {
         let mut items = Vec::new();
         let (mut scanned, mut last, mut more, mut fault) = (0_usize, None, false, None);
         let mut row = |key: &[u8], value: &[u8]| {
-            let scanned_max = match items.is_empty() {
-                true => ROWS_SEARCHED_MAX,
-                false => ROWS_SCANNED_MAX,
-            };
+            let scanned_max = if items.is_empty() { ROWS_SEARCHED_MAX } else { ROWS_SCANNED_MAX };
             if items.len() >= limit || scanned >= scanned_max {
                 more = true;
                 return ControlFlow::Break(());

@@ -45,9 +45,10 @@ pub fn seats_needing_shares(archive: &dyn Archive, genesis: &Genesis) -> Result<
     };
     let (holders, seats) = (shares.confirming_seats(archive, trust)?, present.seats.into_iter());
     let (with, without): (Vec<_>, Vec<_>) = seats.partition(|seat| holders.contains(seat));
-    Ok(match with.len() > shares.threshold.into() {
-        true => Vec::new(),
-        false => without.into_iter().map(|seat| seat.name).collect(),
+    Ok(if with.len() > shares.threshold.into() {
+        Vec::new()
+    } else {
+        without.into_iter().map(|seat| seat.name).collect()
     })
 }
 

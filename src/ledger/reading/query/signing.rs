@@ -284,10 +284,7 @@ impl<'a> DecisionVerifier<'a> {
         let before = self.approved_definition(no)?;
         let is_same_signer =
             before.named.name == later.named.name && before.decided.document.space == later.decided.document.space;
-        match is_same_signer {
-            true => Ok(Some(before)),
-            false => Err(refuse(SignerFault::Uncertified(no))),
-        }
+        if is_same_signer { Ok(Some(before)) } else { Err(refuse(SignerFault::Uncertified(no))) }
     }
 
     fn approved_definition(&self, no: ProposalNo) -> Result<SignerDecision, CommandError> {

@@ -256,10 +256,7 @@ impl Record for RetiredKeyRecord {
     const NAME: &'static str = "retired key";
 
     fn encode(&self) -> Vec<u8> {
-        let stored = match self.is_ended {
-            false => StoredRetired::V1(self),
-            true => StoredRetired::V2(self),
-        };
+        let stored = if !self.is_ended { StoredRetired::V1(self) } else { StoredRetired::V2(self) };
         codec::encode(&stored, self.usual_bytes())
     }
 

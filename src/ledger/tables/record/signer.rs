@@ -211,10 +211,8 @@ impl Record for SignersStateRecord {
     const NAME: &'static str = "state of the signers";
 
     fn encode(&self) -> Vec<u8> {
-        let stored = match self.former_keys.is_empty() {
-            true => Extended::V1(self),
-            false => Extended::V2(self, &self.former_keys),
-        };
+        let stored =
+            if self.former_keys.is_empty() { Extended::V1(self) } else { Extended::V2(self, &self.former_keys) };
         codec::encode(&stored, self.usual_bytes())
     }
 

@@ -500,9 +500,10 @@ impl Game {
         let is_here = agent != OUTSIDER || self.space.is_none();
         let may = !is_ruled || !is_here || self.owns_default(by);
         let (agent, group) = (self.id(agent), name("ops"));
-        let is_changed = match joins {
-            true => self.act(by, acts::JoinGroup { agent, group }),
-            false => self.act(by, acts::LeaveGroup { agent, group }),
+        let is_changed = if joins {
+            self.act(by, acts::JoinGroup { agent, group })
+        } else {
+            self.act(by, acts::LeaveGroup { agent, group })
         };
         assert!(!is_changed || may);
     }

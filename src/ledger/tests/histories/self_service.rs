@@ -171,10 +171,7 @@ impl ServiceHistory {
     }
 
     fn may_ask(&self, space: usize, person: &NaivePerson, request: LinkRequest) -> bool {
-        let least = match request.adds_key || request.weight > 1 {
-            true => Role::Owner,
-            false => Role::Manager,
-        };
+        let least = if request.adds_key || request.weight > 1 { Role::Owner } else { Role::Manager };
         request.asker.is_none_or(|asker| {
             self.role_in(space, asker) >= Some(least)
                 && request.role == Role::Member
@@ -237,9 +234,10 @@ impl ServiceHistory {
             ..inviting(&self.world, self.id(who), &text)
         };
         act.invitations[0].weight = request.weight;
-        let fits = match request.adds_key {
-            true => person.role.is_some() && request.role == Role::Member,
-            false => person.keys == 0 && (request.role == Role::Member || who.0 != 0),
+        let fits = if request.adds_key {
+            person.role.is_some() && request.role == Role::Member
+        } else {
+            person.keys == 0 && (request.role == Role::Member || who.0 != 0)
         };
         let asker = request.asker;
         let replaced = person.open.map(|(open, _)| LinkRequest { asker, ..open });

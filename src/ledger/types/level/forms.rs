@@ -30,10 +30,7 @@ impl Level {
     /// Returns how much a reason of this length adds to the size of its space. Members see that size after each ballot,
     /// so the exact length of a hidden reason would tell "Yes" from "No".
     pub(crate) fn size_of_reason(self, len: usize, is_hidden: bool) -> usize {
-        match is_hidden && self.rounds_sizes_of_hidden_reasons() {
-            true => (len / 1_000).saturating_mul(1_000),
-            false => len,
-        }
+        if is_hidden && self.rounds_sizes_of_hidden_reasons() { (len / 1_000).saturating_mul(1_000) } else { len }
     }
 
     /// Parses the claims of a signed statement.

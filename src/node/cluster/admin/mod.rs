@@ -77,10 +77,7 @@ impl Admin {
         let deadline = command.deadline().saturating_add(FORWARD_SLACK);
         let shows_token =
             !command.only_reads() && self.admission.level().doubts_members() && self.reports.votes(leader);
-        let request = encode(&match shows_token {
-            true => AdminRequest::V2(command, token),
-            false => AdminRequest::V1(command),
-        });
+        let request = encode(&if shows_token { AdminRequest::V2(command, token) } else { AdminRequest::V1(command) });
         let response =
             self.peers.call(leader, ADMIN_COMMAND, request, deadline).await.map_err(|error| match error {
                 error if error.is_without_effect() => ChangeError::Unreachable { node: NodeNumber(leader.get()) },

@@ -22,8 +22,5 @@ pub(super) fn check(others: &[Option<&str>], from: Option<&str>, to: Option<&str
             may_be_full(0) || gaining.any(|zone| may_be_full(count(*zone)))
         }
     };
-    match is_uncertain {
-        true => Err(ReplacementObstacle::ZoneUnknown),
-        false => Ok(()),
-    }
+    if is_uncertain { Err(ReplacementObstacle::ZoneUnknown) } else { Ok(()) }
 }

@@ -182,12 +182,11 @@ impl PeerReports {
 
     /// Records on the disk that this node votes. If it is replaced later, it is a standby from then on.
     async fn mark_as_voter(&self) -> std::io::Result<()> {
-        match self.votes(self.raft.id()) && !self.store.is_marked(VOTED_FLAG) {
-            true => {
-                let store = self.store.clone();
-                tokio::task::spawn_blocking(move || store.mark(VOTED_FLAG, true)).await?
-            }
-            false => Ok(()),
+        if self.votes(self.raft.id()) && !self.store.is_marked(VOTED_FLAG) {
+            let store = self.store.clone();
+            tokio::task::spawn_blocking(move || store.mark(VOTED_FLAG, true)).await?
+        } else {
+            Ok(())
         }
     }
 

@@ -213,9 +213,10 @@ fn describe_deletions(archive: &dyn Archive, orders: &[ErasureRecord], when: &st
     let mut lines = Vec::new();
     for order in orders.iter().filter(|it| it.subject.is_deletion()) {
         let what = destruction::describe(archive, &order.subject)?;
-        lines.push(match order.is_open() {
-            true => format!("{what}, by deletion{when}"),
-            false => format!("the order to delete {what}, which was withdrawn"),
+        lines.push(if order.is_open() {
+            format!("{what}, by deletion{when}")
+        } else {
+            format!("the order to delete {what}, which was withdrawn")
         });
     }
     Ok(lines)

@@ -111,9 +111,10 @@ impl Losses {
 
     fn add_closing(&mut self, closing: &ClosingRecord) {
         let (no, outcome, at) = (closing.proposal, closing.outcome.as_str(), closing.at.rfc3339());
-        let fate = match self.proposals.contains(&no) {
-            false => "its outcome can now be another one",
-            true => "the proposal is lost too",
+        let fate = if !self.proposals.contains(&no) {
+            "its outcome can now be another one"
+        } else {
+            "the proposal is lost too"
         };
         // The restore repeats a cancellation.
         if closing.outcome != Outcome::Cancelled {

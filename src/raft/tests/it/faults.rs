@@ -82,9 +82,10 @@ impl NetworkFaults {
 
     /// A cut is silent. TCP loses a single message only if the connection breaks, which the caller notices.
     fn lost_call(&self) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
-        match self.cuts.lock().unwrap().is_empty() {
-            true => std::future::ready(Err(PeerRefusal::failed("the connection broke"))).boxed(),
-            false => std::future::pending().boxed(),
+        if self.cuts.lock().unwrap().is_empty() {
+            std::future::ready(Err(PeerRefusal::failed("the connection broke"))).boxed()
+        } else {
+            std::future::pending().boxed()
         }
     }
 

@@ -57,12 +57,13 @@ fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
         .filter(|member| member.votes() && !member.is_silent() && is_distrusted(examined, member))
         .map(|member| RemedyCommand::Trust { id: member.id.0 }.to_string())
         .collect();
-    let remedy = match distrusted.is_empty() {
-        true => remedy,
-        false => format!(
+    let remedy = if distrusted.is_empty() {
+        remedy
+    } else {
+        format!(
             "a node that may not lead may be the only one that can win: check it, then run {}; otherwise {remedy}",
             distrusted.join(" and ")
-        ),
+        )
     };
     Some(Finding::new("no_leader", "it has no leader", remedy).since(Some(since)))
 }

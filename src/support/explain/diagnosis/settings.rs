@@ -34,10 +34,7 @@ fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
     let findings = keys.into_iter().filter_map(|key| {
         let values = nodes.iter().filter_map(|node| {
             let value = metrics::setting(node, key)?;
-            let text = match SWITCHES.contains(&key) {
-                true => (value > 0.0).to_string(),
-                false => value.to_string(),
-            };
+            let text = if SWITCHES.contains(&key) { (value > 0.0).to_string() } else { value.to_string() };
             Some((text, node))
         });
         Some(Finding::new("settings_differ", format!("`{key}` is {}", differences(values)?), SAME_VALUE))

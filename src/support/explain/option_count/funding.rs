@@ -87,10 +87,7 @@ impl Funding {
         let Some(GreedyFunding { rule, .. }) = &self.greedy else {
             return t!("count-option-costs-supporters");
         };
-        let order = match rule.skips {
-            true => t!("count-option-highest-score"),
-            false => t!("count-option-highest-score-funded"),
-        };
+        let order = if rule.skips { t!("count-option-highest-score") } else { t!("count-option-highest-score-funded") };
         let least = (rule.score_min > 0).then(|| t!("count-option-needs-score", least = vote_count(rule.score_min)));
         Text::paragraph([Some(order), least])
     }

@@ -94,10 +94,7 @@ impl ElectionCount {
             1 => (names.list(elected), "is"),
             _ => (names.list(elected), "are"),
         };
-        let tie = match tied.is_empty() {
-            true => String::new(),
-            false => format!("; {} are tied", names.list(tied)),
-        };
+        let tie = if tied.is_empty() { String::new() } else { format!("; {} are tied", names.list(tied)) };
         let cause = self.cause(names).map(|cause| format!("; {cause}"));
         only_in_english(who, format_args!("{verb} elected{tie}{}", cause.unwrap_or_default()))
     }

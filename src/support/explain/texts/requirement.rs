@@ -64,17 +64,15 @@ impl ResultTexts {
     fn usual_requirement(&self, rules: &Rules, outcome: Outcome) -> Option<Requirement> {
         let threshold = rules.threshold.parse().ok()?;
         let (favour, is_approved) = (self.choices.r#for.power, outcome == Outcome::Approved);
-        let tie = match is_approved && favour <= self.choices.against.power {
-            true => Tie::Approve,
-            false => Tie::Reject,
-        };
+        let tie = if is_approved && favour <= self.choices.against.power { Tie::Approve } else { Tie::Reject };
         let Some(present) = self.present(rules) else {
             return Some(Requirement::new(threshold, ShareBase::ForAndAgainst, tie));
         };
         let all = present.iter().map(|it| it.power.0).fold(0, u128::saturating_add);
-        let rule = match is_approved && !Ratio::is_majority(favour.0, all) {
-            true => PresentRule::HalfIsEnough,
-            false => PresentRule::MoreThanHalf,
+        let rule = if is_approved && !Ratio::is_majority(favour.0, all) {
+            PresentRule::HalfIsEnough
+        } else {
+            PresentRule::MoreThanHalf
         };
         Some(rule.requirement(threshold, tie))
     }

@@ -202,10 +202,7 @@ impl Clients<'_> {
             rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
         }
         // Without a committee, an agent cannot sign its own removal.
-        let (client, signed) = match rules.has_committee {
-            true => (&client, Some(&signer)),
-            false => (&self.administrator, None),
-        };
+        let (client, signed) = if rules.has_committee { (&client, Some(&signer)) } else { (&self.administrator, None) };
         if is_approved || !client.remove_together(slice::from_ref(&leaver.0), signed).await? {
             client.remove_agent(&leaver.0, signed).await?;
         }
@@ -267,10 +264,8 @@ impl Clients<'_> {
 
     async fn read(&self, proposal: &str) -> Result<(), ClientError> {
         let (after, after_reads) = (self.acknowledged.get(), self.reads.get());
-        let client = match self.load.stale_reads {
-            true => self.through_any_node().reading_stale(),
-            false => self.through_any_node(),
-        };
+        let client =
+            if self.load.stale_reads { self.through_any_node().reading_stale() } else { self.through_any_node() };
         let listed = client.votes(proposal).await?.into_iter();
         let ballots = listed.map(|vote| Ballot {
             proposal: proposal.to_owned(),

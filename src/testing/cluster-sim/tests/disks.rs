@@ -28,9 +28,10 @@ fn c11_failed_syncs_on_all_nodes_lose_nothing() {
         cluster.try_post(1, "/proposals", None, &proposal("During", 60));
         cluster.until("all nodes have ended", |it| it.running().is_empty().then_some(()));
         (1..=3).for_each(|id| cluster.set_disk(id, Disk::Fast));
-        match restores {
-            true => drop(cluster.restore_in_place("restore --survivor 1")),
-            false => cluster.start_all(),
+        if restores {
+            drop(cluster.restore_in_place("restore --survivor 1"))
+        } else {
+            cluster.start_all()
         }
         cluster.get(3, "/proposals/prop_5").is(200);
         cluster.propose(1, "After");

@@ -20,10 +20,7 @@ fn entries(dir: &Path) -> impl Iterator<Item = PathBuf> + use<> {
 }
 
 fn files_in(dir: &Path) -> Vec<PathBuf> {
-    let files = |path: PathBuf| match path.is_dir() {
-        true => files_in(&path),
-        false => vec![path],
-    };
+    let files = |path: PathBuf| if path.is_dir() { files_in(&path) } else { vec![path] };
     entries(dir).flat_map(files).collect()
 }
 
@@ -124,9 +121,6 @@ fn copy_folder(from: &Path, to: &Path) {
     fs::set_permissions(to, fs::metadata(from).unwrap().permissions()).unwrap();
     for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
         let (from, to) = (entry.path(), to.join(entry.file_name()));
-        match from.is_dir() {
-            true => copy_folder(&from, &to),
-            false => drop(fs::copy(from, to).unwrap()),
-        }
+        if from.is_dir() { copy_folder(&from, &to) } else { drop(fs::copy(from, to).unwrap()) }
     }
 }

@@ -15,10 +15,8 @@ impl Simulation {
         if self.node(to.0).validator().is_none() {
             return;
         }
-        let verdict = match self.plan.checks_snapshots {
-            true => self.judge_snapshot(snapshot),
-            false => SnapshotVerdict::Confirmed,
-        };
+        let verdict =
+            if self.plan.checks_snapshots { self.judge_snapshot(snapshot) } else { SnapshotVerdict::Confirmed };
         self.trace.line(format!("seat {to} finds {verdict:?}"));
         match verdict {
             SnapshotVerdict::Confirmed => self.history.fork(to, FORGED_OUTCOME),

@@ -47,10 +47,7 @@ async fn serve(mut client: TcpStream, node: SocketAddr, disturb: &impl Fn() -> D
         head.push(client.read_u8().await?.into());
     }
     let head = head.replacen("\r\n", "\r\nconnection: close\r\n", 1);
-    let disturbance = match head.contains("/cluster/snapshot") {
-        true => disturb(),
-        false => Disturbance::None,
-    };
+    let disturbance = if head.contains("/cluster/snapshot") { disturb() } else { Disturbance::None };
     let (node, head) = match disturbance {
         Disturbance::Answer(answer) => return client.write_all(answer).await,
         Disturbance::OwnStateOf(other) => (other, head.replace("=linearizable", "=stale")),

@@ -196,14 +196,12 @@ impl VoteGenerator {
         };
         let own = if has_options { Method::SimpleMajority } else { method };
         let mut policy = policy(&mut draw, own, count);
-        let level = match draw.one_in(2) {
-            true => Level::LATEST,
-            false => draw.one_of(&Level::ALL),
-        };
+        let level = if draw.one_in(2) { Level::LATEST } else { draw.one_of(&Level::ALL) };
         let options = if has_options { OPTIONS.len() } else { 0 };
-        let counting = match level.has_counting_settings() && !draw.one_in(4) {
-            true => random_settings(&mut draw, method, options, &mut policy, false),
-            false => CountingSettings::default(),
+        let counting = if level.has_counting_settings() && !draw.one_in(4) {
+            random_settings(&mut draw, method, options, &mut policy, false)
+        } else {
+            CountingSettings::default()
         };
         let mut document = serde_json::json!({
             "title": "Lunch", "description": "", "type": "decision", "content": {},
@@ -271,10 +269,7 @@ impl VoteGenerator {
             voting_digest: Digest::ZERO,
             quorum_required: 0,
             safeguards: None,
-            tally_version: match counting.is_default() {
-                true => level.tally_version(),
-                false => SETTINGS_TALLY_VERSION,
-            },
+            tally_version: if counting.is_default() { level.tally_version() } else { SETTINGS_TALLY_VERSION },
             counting,
             joint_key: None,
             policy,

@@ -90,9 +90,10 @@ impl<'t> ElectionTable<'t> {
             Ok(())
         })?;
         let mut table = Self { options, source, is_workbook, head, columns, rows, skipped, sample };
-        match sums::leave_out(&mut table, &last, &subtotals.finish()) {
-            true => Self::examine(table.source, is_workbook, options),
-            false => Ok(table),
+        if sums::leave_out(&mut table, &last, &subtotals.finish()) {
+            Self::examine(table.source, is_workbook, options)
+        } else {
+            Ok(table)
         }
     }
 

@@ -121,9 +121,6 @@ pub(super) async fn page(
         draft,
         shell,
     };
-    let script = match page.shell.signs {
-        true => Script::Reading,
-        false => Script::Drafting,
-    };
+    let script = if page.shell.signs { Script::Reading } else { Script::Drafting };
     Ok(notes::render(&page, script, request))
 }

@@ -81,10 +81,7 @@ fn add_candidates(candidates: &mut Vec<Candidate>, election: &Proposal, names: &
     let names = names.lines().map(str::trim).filter(|it| !it.is_empty());
     for (number, name) in (u32::from(numbers.max().unwrap_or(0)) + 1..).zip(names) {
         if candidates.iter().all(|it| it.name.to_lowercase() != name.to_lowercase()) {
-            let id = match labels.has_labels() {
-                true => format!("option-{number:02}"),
-                false => name.replace(' ', "-"),
-            };
+            let id = if labels.has_labels() { format!("option-{number:02}") } else { name.replace(' ', "-") };
             candidates.push(Candidate { id, name: name.to_owned() });
         }
     }

@@ -64,9 +64,10 @@ impl MinutesPage {
     /// Returns a member's name, and says so if the signed one was another.
     fn name(&self, id: &AgentId) -> Text {
         let is_signed = self.minutes.texts.iter().any(|text| text.member == *id && text.subject == NAME_SUBJECT);
-        match is_signed || self.meeting.minutes.is_none() {
-            true => self.names.of(id).label().to_text(),
-            false => t!("meeting-name-changed-erased", name = self.names.of(id).label()),
+        if is_signed || self.meeting.minutes.is_none() {
+            self.names.of(id).label().to_text()
+        } else {
+            t!("meeting-name-changed-erased", name = self.names.of(id).label())
         }
     }
 

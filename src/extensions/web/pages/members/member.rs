@@ -125,20 +125,17 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
     let space = member.agent.space.as_ref();
     shell.visit(api, space.map(|space| &space.id)).await?;
     let id = member.person.id.as_str();
-    let mut other_groups = match member.allows(Role::Manager) {
-        true => groups(api, shell.space_name()).await?,
-        false => Vec::new(),
-    };
+    let mut other_groups =
+        if member.allows(Role::Manager) { groups(api, shell.space_name()).await? } else { Vec::new() };
     other_groups.retain(|group| !member.agent.groups.contains(&group.name));
     other_groups.truncate(GROUPS_SUGGESTED);
     // Owners can also erase the texts of former members.
     let is_owner = shell.has_role(Role::Owner) && shell.space() == member.agent.space.as_ref();
-    let erasures = match shell.level.erases_texts() && (is_owner || member.is_reader) {
-        true => {
-            let list = erasures::LIST.target().largest_pages().with("agent", id);
-            Some(read(api, list).await?.erasures)
-        }
-        false => None,
+    let erasures = if shell.level.erases_texts() && (is_owner || member.is_reader) {
+        let list = erasures::LIST.target().largest_pages().with("agent", id);
+        Some(read(api, list).await?.erasures)
+    } else {
+        None
     };
     let policies = SpacePolicies::read(api, space).await?;
     let page = MemberPage {

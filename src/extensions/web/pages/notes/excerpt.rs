@@ -38,10 +38,7 @@ fn rest_of_word<'c>(outside: impl Iterator<Item = &'c char>, edges: [Option<&cha
     let word = outside.take_while(|char| char.is_alphanumeric());
     let length = word.take(WORD_CHARS_MAX + 1).count();
     let is_touched = edges.into_iter().flatten().any(|it| it.is_alphanumeric());
-    match is_touched && length <= WORD_CHARS_MAX {
-        true => length,
-        false => 0,
-    }
+    if is_touched && length <= WORD_CHARS_MAX { length } else { 0 }
 }
 
 /// The words next to a change within its line, from the nearest character on.

@@ -76,10 +76,7 @@ pub(super) async fn page(
         let error = t!("check-later-start-hidden");
         return Ok(Err(FieldError::general(error)));
     }
-    let electors = match fields.has("quorum") {
-        true => Electors::count(api, shell, fields).await?,
-        false => None,
-    };
+    let electors = if fields.has("quorum") { Electors::count(api, shell, fields).await? } else { None };
     if let Some(people) = quorum::people_in(&fields.number("quorum")) {
         match quorum::share_of(people, electors) {
             Ok(share) => draft.quorum = Some(share),
@@ -120,12 +117,13 @@ pub(super) async fn page(
     };
     let in_meeting = meeting.as_ref().map(|meeting| meeting.rules.rules().applied_to(policy.clone()));
     let policy = in_meeting.as_ref().unwrap_or(policy);
-    let (text, parsed) = match parsed.may_need_threshold() {
-        true => match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
+    let (text, parsed) = if parsed.may_need_threshold() {
+        match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
             Ok(read) => read,
             Err(refusal) => return Ok(Err(FieldError::of_refusal(&refusal))),
-        },
-        false => (text, parsed),
+        }
+    } else {
+        (text, parsed)
     };
     let opening = Opening {
         document: &parsed,
@@ -180,10 +178,7 @@ pub(super) async fn page(
         title: draft.title,
         justification: draft.justification,
     };
-    let script = match shell.signs {
-        true => Script::Writing,
-        false => Script::Proposing,
-    };
+    let script = if shell.signs { Script::Writing } else { Script::Proposing };
     Ok(Ok(HtmlPage::render(page.shell.language, 200, &page, script, None)))
 }
 

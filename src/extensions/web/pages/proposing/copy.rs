@@ -164,10 +164,7 @@ fn copy_schedule(fields: &mut ProposalFields, document: &Document, now: Timestam
 /// Writes a share as a percentage if that is exact.
 fn typed_share(share: Ratio) -> String {
     let percent = share.ceil_of(100);
-    match Ratio::new(percent, 100).is_ok_and(|whole| whole == share) {
-        true => format!("{percent} %"),
-        false => share.to_string(),
-    }
+    if Ratio::new(percent, 100).is_ok_and(|whole| whole == share) { format!("{percent} %") } else { share.to_string() }
 }
 
 /// Writes a duration as the form reads it in every language.

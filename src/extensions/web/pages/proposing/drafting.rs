@@ -39,10 +39,7 @@ pub(super) fn draft(
     drafter.standing(now);
     drafter.series(now);
     drafter.review();
-    match drafter.errors.is_empty() {
-        true => Ok(drafter.draft),
-        false => Err(drafter.errors),
-    }
+    if drafter.errors.is_empty() { Ok(drafter.draft) } else { Err(drafter.errors) }
 }
 
 /// Parses a duration, and returns it in seconds. A number without a unit means days.

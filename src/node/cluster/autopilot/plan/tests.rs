@@ -148,10 +148,7 @@ fn clusters() -> impl Strategy<Value = Vec<(SeenMember, u8)>> {
     let node = (kind, 0_u8..4, prop::bool::weighted(0.85));
     prop::collection::vec(node, 3..12).prop_map(|nodes| {
         let nodes = (1..).zip(nodes).map(|(id, (kind, zone, tells))| {
-            let text = match tells {
-                true => format!("{kind}{zone}"),
-                false => kind.to_owned(),
-            };
+            let text = if tells { format!("{kind}{zone}") } else { kind.to_owned() };
             (member(id, &text), zone)
         });
         nodes.collect()

@@ -90,9 +90,10 @@ fn compare_rule(
     }
     if after.ended_at.is_none() && !restored.is_some_and(|it| has_same_terms(&it, after)) {
         let veto = if after.veto { " --veto" } else { "" };
-        let overriders = match after.overriders.is_empty() {
-            true => String::new(),
-            false => format!(" --overriders {}", list(&after.overriders)),
+        let overriders = if after.overriders.is_empty() {
+            String::new()
+        } else {
+            format!(" --overriders {}", list(&after.overriders))
         };
         let (rule, groups, need) = (&after.rule, list(&after.groups), after.need);
         let advice = space.by_owner(&format!("approval set-rule {rule} {groups} {need}{veto}{overriders}"));
@@ -119,9 +120,10 @@ fn strictest(before: &ApprovalRuleRecord, after: &ApprovalRuleRecord) -> Approva
     rule.need = rule.need.max(before.need);
     rule.veto |= before.veto;
     rule.overriders.retain(|it| before.overriders.contains(it));
-    match after.groups.iter().any(|it| before.groups.contains(it)) {
-        true => rule.groups.retain(|it| before.groups.contains(it)),
-        false => rule.ended_at = Some(after.set_at),
+    if after.groups.iter().any(|it| before.groups.contains(it)) {
+        rule.groups.retain(|it| before.groups.contains(it))
+    } else {
+        rule.ended_at = Some(after.set_at)
     }
     // A version never names two different rules.
     if rule != *after {

@@ -130,12 +130,13 @@ fn changed_seats(before: &[SeatRecord], after: &[SeatRecord]) -> Vec<String> {
     });
     let changed = after.iter().filter(|seat| !before.contains(seat)).map(|seat| {
         let (name, key) = (&seat.name, quoted(&json!(seat.public_key).to_string()));
-        match before.iter().any(|it| it.name == *name) {
-            true => format!(
+        if before.iter().any(|it| it.name == *name) {
+            format!(
                 "the seat {name} got a new key, but its old one is valid again: aegis committee rotate-key {name} \
-                 --public-key {key}"
-            ),
-            false => format!("the seat {name} was added: aegis committee add {name} --public-key {key}"),
+             --public-key {key}"
+            )
+        } else {
+            format!("the seat {name} was added: aegis committee add {name} --public-key {key}")
         }
     });
     removed.chain(changed).collect()

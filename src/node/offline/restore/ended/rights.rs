@@ -46,9 +46,10 @@ pub(super) fn compare(states: States<'_>, core: &CoreRecord, found: &mut LaterCh
             continue;
         }
         let what = format!("request {proposal}, which was revoked");
-        match !Table::RevokedRequests.exists_at(core.level) {
-            true => found.name(&format!("{what}, needs a higher level"), RevokeRequest { proposal }),
-            false => found.repeat(what, RevokeRequest { proposal }),
+        if !Table::RevokedRequests.exists_at(core.level) {
+            found.name(&format!("{what}, needs a higher level"), RevokeRequest { proposal })
+        } else {
+            found.repeat(what, RevokeRequest { proposal })
         }
     }
 
@@ -200,11 +201,12 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
     let newly_refused = |kid: &Kid| kept.contains(kid) && refused(after, kid) && !refused(before, kid);
     // Only the agent can refuse a key, so the restore revokes it, unless the agent has no other.
     for kid in before.kids().filter(newly_refused) {
-        match before.kids().count() > ended.len() + 1 {
-            true => ended.push(kid),
-            false => found.left.push(format!(
-                "{id} has refused its only key, which somebody else added; it repeats that: aegis agent refuse-key {id} {kid}"
-            )),
+        if before.kids().count() > ended.len() + 1 {
+            ended.push(kid)
+        } else {
+            found.left.push(format!(
+            "{id} has refused its only key, which somebody else added; it repeats that: aegis agent refuse-key {id} {kid}"
+        ))
         }
     }
     found.endings.extend(ended.into_iter().map(|kid| end_key(id, kid)));

@@ -104,9 +104,10 @@ fn compare_policies(before: &SpaceRecord, after: &SpaceRecord, policies: &Polici
         let [old, new] = [before, after].map(|space| policies.chosen(Some(space), category));
         let what = format!("policy of the space {} for the category {}", before.name, category.as_str());
         let act = ChoosePolicy { space: before.name.clone(), category, policy: policy.cloned() };
-        match is_as_strict(new, old) {
-            true => found.repeat(what, act),
-            false => found.name(&format!("the {what} was changed"), act),
+        if is_as_strict(new, old) {
+            found.repeat(what, act)
+        } else {
+            found.name(&format!("the {what} was changed"), act)
         }
     }
 }

@@ -47,10 +47,7 @@ fn read(clock: clockid_t) -> Duration {
     }
     let offset = OFFSET_MS.load(Relaxed);
     let distance = Duration::from_millis(offset.unsigned_abs());
-    match offset < 0 {
-        true => START + now() - distance,
-        false => START + now() + distance,
-    }
+    if offset < 0 { START + now() - distance } else { START + now() + distance }
 }
 
 pub(super) fn duration(time: &timespec) -> Duration {

@@ -161,10 +161,7 @@ unsafe fn futex(word: *mut u32, operation: c_int, value: u32, timeout: *const ti
     if unsafe { AtomicU32::from_ptr(word) }.load(Relaxed) != value {
         return fail(libc::EAGAIN);
     }
-    match wait_at(word.addr(), timeout) {
-        true => 0,
-        false => fail(libc::ETIMEDOUT),
-    }
+    if wait_at(word.addr(), timeout) { 0 } else { fail(libc::ETIMEDOUT) }
 }
 
 fn wait_at(address: usize, timeout: Option<Duration>) -> bool {

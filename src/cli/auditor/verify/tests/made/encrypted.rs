@@ -133,9 +133,10 @@ impl VoteGenerator {
             "metadata": {"aegis": {"results": "secret"}},
         });
         let options = if method == own { 0 } else { 2 };
-        let counting = match draw.one_in(2) {
-            true => random_settings(&mut draw, method, options, &mut policy, true),
-            false => CountingSettings::default(),
+        let counting = if draw.one_in(2) {
+            random_settings(&mut draw, method, options, &mut policy, true)
+        } else {
+            CountingSettings::default()
         };
         let settings = document["metadata"]["aegis"].as_object_mut().unwrap();
         settings.extend(counting.to_json());
@@ -169,10 +170,7 @@ impl VoteGenerator {
             voting_digest: Digest::ZERO,
             quorum_required: 0,
             safeguards: None,
-            tally_version: match counting.is_default() {
-                true => SECRET_TALLY_VERSION,
-                false => SECRET_SETTINGS_TALLY_VERSION,
-            },
+            tally_version: if counting.is_default() { SECRET_TALLY_VERSION } else { SECRET_SETTINGS_TALLY_VERSION },
             counting,
             joint_key: Some(key.record.key()),
             policy,
