@@ -1,9 +1,10 @@
 //! A queue for expensive work, in which callers take turns.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, MutexGuard};
 
 use aegis_http::Holder;
+use aegis_locks::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// Limits how many tasks run at the same time. Each caller can only have a few tasks in the queue, so that nobody has
@@ -75,9 +76,8 @@ impl Drop for QueuedTask {
     }
 }
 
-// The data is consistent whenever the lock is free, so a poisoned lock can still be used.
 fn lock(callers: &Mutex<Callers>) -> MutexGuard<'_, Callers> {
-    callers.lock().unwrap_or_else(PoisonError::into_inner)
+    callers.lock()
 }
 
 #[cfg(test)]

@@ -6,10 +6,10 @@
 //! list.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError, RwLock, RwLockReadGuard};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::{Committee, Digest, Hasher, SeatNo};
+use aegis_locks::{Mutex, RwLock};
 use aegis_pbft::{Assertion, Scope, Signature};
 use aegis_peers::NodeId;
 use aegis_storage::{CommitteeReadError, Store};
@@ -112,41 +112,35 @@ impl DistrustedNodes {
         Ok(Self { disk, nodes: RwLock::new(nodes), cleared_at: Mutex::default() })
     }
 
-    // No code panics while it holds the lock, so the data is consistent even if the lock is
-    // poisoned.
-    fn read(&self) -> RwLockReadGuard<'_, BTreeMap<NodeId, LeaderFault>> {
-        self.nodes.read().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns true if the node may not lead.
     pub fn contains(&self, node: NodeId) -> bool {
-        self.read().contains_key(&node)
+        self.nodes.read().contains_key(&node)
     }
 
     /// The nodes that may not lead, with the fault of each.
     pub fn nodes(&self) -> BTreeMap<NodeId, LeaderFault> {
-        self.read().clone()
+        self.nodes.read().clone()
     }
 
     /// Adds a node to the list, unless the list already has `limit` nodes. Returns true if the node
     /// was added.
     pub(crate) fn add(&self, node: NodeId, fault: LeaderFault, limit: usize) -> Result<bool, DiskError> {
         {
-            let nodes = self.read();
+            let nodes = self.nodes.read();
             if nodes.contains_key(&node) || nodes.len() >= limit {
                 return Ok(false);
             }
         }
         let record = postcard::to_allocvec(&fault).expect("a leader's fault is encodable");
         self.disk.save_distrust(node.get(), Some(record))?;
-        let mut nodes = self.nodes.write().unwrap_or_else(PoisonError::into_inner);
+        let mut nodes = self.nodes.write();
         nodes.insert(node, fault);
         Ok(true)
     }
 
     /// Returns the nodes that an administrator has cleared within this time.
     pub(crate) fn cleared_within(&self, time: Duration) -> Vec<NodeId> {
-        let mut cleared_at = self.cleared_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cleared_at = self.cleared_at.lock();
         cleared_at.retain(|_, at| at.elapsed() < time);
         cleared_at.keys().copied().collect()
     }
@@ -154,9 +148,9 @@ impl DistrustedNodes {
     /// Removes a node from the list, so it can lead again, and makes the validator forget the complaints about it. Returns
     /// true if it was on the list.
     pub fn clear(&self, node: NodeId) -> Result<bool, DistrustError> {
-        self.cleared_at.lock().unwrap_or_else(PoisonError::into_inner).insert(node, Instant::now());
+        self.cleared_at.lock().insert(node, Instant::now());
         self.disk.save_distrust(node.get(), None)?;
-        let mut nodes = self.nodes.write().unwrap_or_else(PoisonError::into_inner);
+        let mut nodes = self.nodes.write();
         Ok(nodes.remove(&node).is_some())
     }
 }

@@ -1,10 +1,11 @@
 //! Fetches the ballots that a node has announced, and that the local ledger lacks.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_peers::{Lane, NodeId, PeerError, PeerMethod, PeerRefusal, Peers, RefusalCode};
 use bytes::Bytes;
 
@@ -117,7 +118,7 @@ impl Fetcher {
         if from == self.node {
             return Ok(Some(self.notice(&numbers)));
         }
-        let requested = || self.requested.lock().unwrap_or_else(PoisonError::into_inner);
+        let requested = || self.requested.lock();
         numbers.retain(|number| requested().insert((from, *number)));
         if numbers.is_empty() {
             return Ok(None);

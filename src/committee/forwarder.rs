@@ -4,10 +4,11 @@
 //! hashes then, and [fetch](crate::fetch) what they lack.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::{Arc, MutexGuard};
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_ledger::Command;
 use aegis_ledger::query::MeetingStatement;
 use aegis_peers::{NodeId, Peers};
@@ -115,7 +116,7 @@ impl BallotForwarder {
     }
 
     fn reserve(&self, bytes: usize) -> Option<MutexGuard<'_, WaitingEntries>> {
-        let mut waiting = self.queue.lock();
+        let mut waiting = self.queue.waiting.lock();
         if waiting.bytes + bytes > WAITING_BYTES_MAX {
             drop(waiting);
             self.observer.dropped(Dropped::Unsent, 1);
@@ -132,13 +133,6 @@ impl Drop for BallotForwarder {
     }
 }
 
-impl EntryQueue {
-    // No code panics while it holds the lock, so the data is consistent even if the lock is poisoned.
-    fn lock(&self) -> MutexGuard<'_, WaitingEntries> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 async fn forward_ballots(queue: Arc<EntryQueue>, mut outbox: Outbox, config: BallotForwarderConfig) {
     let mut unanswered = Vec::new();
     loop {
@@ -146,7 +140,7 @@ async fn forward_ballots(queue: Arc<EntryQueue>, mut outbox: Outbox, config: Bal
             config.kept.expire(Instant::now());
         }
         sleep(SEND_INTERVAL).await;
-        let arrived = std::mem::take(&mut *queue.lock());
+        let arrived = std::mem::take(&mut *queue.waiting.lock());
         let ballots = next_notices(&mut unanswered, arrived.entries, &config.kept, Instant::now());
         for notice in ballots.into_iter().chain(arrived.statements) {
             outbox.send(None, &notice);

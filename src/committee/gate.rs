@@ -1,6 +1,8 @@
 //! Keeps a node's seats from signing, and from using their secrets, while the node cannot trust its tables or its memory.
 
-use std::sync::{PoisonError, RwLock, RwLockReadGuard};
+use std::sync::RwLockReadGuard;
+
+use aegis_locks::RwLock;
 
 #[derive(Debug)]
 pub struct SigningGate(RwLock<GateState>);
@@ -29,16 +31,16 @@ impl SigningGate {
     /// Opens or closes the gate. Blocks until no seat reads the tables under the old value. So the caller can replace
     /// the tables as soon as it has closed the gate.
     pub fn set(&self, epoch_min: Option<u64>) {
-        self.0.write().unwrap_or_else(PoisonError::into_inner).trusted_from = epoch_min;
+        self.0.write().trusted_from = epoch_min;
     }
 
     /// Says whether the seats know all that they have signed. Blocks like [`Self::set`].
     pub fn set_remembers(&self, remembers: bool) {
-        self.0.write().unwrap_or_else(PoisonError::into_inner).remembers = remembers;
+        self.0.write().remembers = remembers;
     }
 
     /// Returns the state, which stays the same until the guard is dropped.
     pub(crate) fn hold(&self) -> RwLockReadGuard<'_, GateState> {
-        self.0.read().unwrap_or_else(PoisonError::into_inner)
+        self.0.read()
     }
 }

@@ -2,10 +2,11 @@
 //! nodes in turn, and notifications from the ledger.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
+use std::sync::Arc;
 
 use aegis_crypto::{Digest, SeatNo};
+use aegis_locks::{Condvar, Mutex};
 use aegis_ledger::{Ordinal, SignedBallot, VoteId};
 use aegis_peers::NodeId;
 use bytes::Bytes;
@@ -154,30 +155,24 @@ impl Inbox {
     /// Creates an inbox that drops all messages until a validator starts with it.
     pub fn closed() -> Self {
         let state = Mutex::new(InboxState { stopping: true, ..InboxState::default() });
-        Self { state, filled: Condvar::new(), seat_tasks: Notify::new(), created_at: Instant::now() }
+        Self { state, filled: Condvar::default(), seat_tasks: Notify::new(), created_at: Instant::now() }
     }
 
     /// Empties the inbox for a new validator.
     pub(crate) fn open(&self) {
-        *self.lock() = InboxState::default();
-    }
-
-    // No code panics while it holds the lock, so the data is consistent even if the lock is
-    // poisoned.
-    fn lock(&self) -> MutexGuard<'_, InboxState> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.state.lock() = InboxState::default();
     }
 
     /// Tells the validator that there may be new closings or certificates in the ledger.
     pub fn notify_ledger_change(&self) {
-        self.lock().ledger_changed = true;
+        self.state.lock().ledger_changed = true;
         self.filled.notify_one();
     }
 
     /// Tells the validator what the ledger has done with ballots, once that is on disk.
     pub fn pass_on(&self, outcomes: &BallotOutcomes) {
         self.settled(&outcomes.settled);
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if state.refused.len() + outcomes.refused.len() <= SETTLED_MAX {
             state.refused.extend_from_slice(&outcomes.refused);
         }
@@ -188,7 +183,7 @@ impl Inbox {
     /// Passes on ballots that the ledger has stored. If there is no room, the validator reads them from the disk later.
     fn accepted(&self, ballots: &[AcceptedBallot]) {
         let bytes: usize = ballots.iter().map(|(_, signed)| signed.jws().len()).sum();
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if state.accepted_bytes + bytes <= ACCEPTED_BYTES_MAX {
             state.accepted_bytes += bytes;
             state.accepted.extend_from_slice(ballots);
@@ -197,7 +192,7 @@ impl Inbox {
     }
 
     pub(crate) fn take_accepted(&self) -> Vec<AcceptedBallot> {
-        self.lock().take_accepted()
+        self.state.lock().take_accepted()
     }
 
     /// Tells the seat that it may have new tasks for joint keys and secret votes.
@@ -213,7 +208,7 @@ impl Inbox {
     /// Tells the validator that the ledger has these ballots on disk, or has rejected them for
     /// good. They are given by their leaf hashes.
     fn settled(&self, leaves: &[Digest]) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         // Without room, the hashes are dropped. The validator then finds the ballots in the ledger when it next
         // checks the ballots that it holds.
         if state.settled.len() + leaves.len() <= SETTLED_MAX {
@@ -224,7 +219,7 @@ impl Inbox {
     /// Adds a node's protocol message. Returns false if the node has exceeded its limits.
     pub(crate) fn push(&self, from: NodeId, message: Bytes) -> bool {
         let second = self.created_at.elapsed().as_secs();
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if state.stopping {
             return true;
         }
@@ -235,7 +230,7 @@ impl Inbox {
     /// Adds a node's notice. Returns false if the node has exceeded its limits.
     pub(crate) fn push_notice(&self, from: NodeId, notice: Bytes) -> bool {
         let second = self.created_at.elapsed().as_secs();
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if state.stopping {
             return true;
         }
@@ -253,41 +248,30 @@ impl Inbox {
 
     /// Reports that ballots were submitted again, and whether the leader could have added them.
     pub(crate) fn submitted(&self, worked: bool) {
-        self.lock().submitted = Some(worked);
+        self.state.lock().submitted = Some(worked);
         self.filled.notify_one();
     }
 
     /// Reports that a certificate was not recorded.
     pub(crate) fn unrecorded(&self, ordinal: Ordinal) {
-        self.lock().unrecorded.push(ordinal);
+        self.state.lock().unrecorded.push(ordinal);
         self.filled.notify_one();
     }
 
     pub(crate) fn stop(&self) {
-        self.lock().stopping = true;
+        self.state.lock().stopping = true;
         self.filled.notify_one();
     }
 
     pub(crate) fn seat_is_behind(&self, seat: SeatNo) {
-        self.lock().behind.insert(seat);
+        self.state.lock().behind.insert(seat);
         self.filled.notify_one();
     }
 
     /// Waits until there is something to do, or until the time `until`.
     pub(crate) fn take(&self, until: Option<Instant>) -> InboxBatch {
-        let mut state = self.lock();
-        loop {
-            if state.has_work() || until.is_some_and(|until| until <= Instant::now()) {
-                return state.drain();
-            }
-            state = match until {
-                None => self.filled.wait(state).unwrap_or_else(PoisonError::into_inner),
-                Some(until) => {
-                    let wait = until.saturating_duration_since(Instant::now());
-                    self.filled.wait_timeout(state, wait).unwrap_or_else(PoisonError::into_inner).0
-                }
-            };
-        }
+        let limit = until.map(|until| until.saturating_duration_since(Instant::now()));
+        self.filled.wait_while(self.state.lock(), limit, |state| !state.has_work()).drain()
     }
 }
 
@@ -398,7 +382,7 @@ mod tests {
     #[test]
     fn each_notification_wakes_the_validator() {
         let inbox = opened();
-        assert!(!inbox.lock().has_work());
+        assert!(!inbox.state.lock().has_work());
         inbox.notify_ledger_change();
         assert!(inbox.take(None).ledger_changed);
         inbox.accepted(&ballots(UNCOUNTED_MAX));
@@ -413,7 +397,7 @@ mod tests {
     fn a_few_ballots_do_not_wake_the_validator() {
         let inbox = opened();
         inbox.accepted(&ballots(2));
-        assert!(!inbox.lock().has_work());
+        assert!(!inbox.state.lock().has_work());
         let soon = Instant::now() + Duration::from_millis(1);
         assert_eq!(inbox.take(Some(soon)).accepted.len(), 2);
         inbox.accepted(&ballots(2));

@@ -1,10 +1,10 @@
 //! The entries that this node has announced to the validators, and keeps for those that ask.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
+use aegis_locks::Mutex;
 
 pub(crate) const KEPT_FOR: Duration = Duration::from_secs(10);
 /// Only older entries make room for new ones.
@@ -22,14 +22,9 @@ struct Entries {
 }
 
 impl KeptEntries {
-    // No code panics while it holds the lock, so the data is consistent even if the lock is poisoned.
-    fn lock(&self) -> MutexGuard<'_, Entries> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns the entry's number, or `None` if there is no room for it.
     pub(crate) fn keep(&self, entry: &Bytes, now: Instant) -> Option<u64> {
-        let mut entries = self.lock();
+        let mut entries = self.0.lock();
         entries.make_room(entry.len(), now);
         if entries.bytes + entry.len() > KEPT_BYTES_MAX {
             return None;
@@ -42,12 +37,12 @@ impl KeptEntries {
     }
 
     pub(crate) fn expire(&self, now: Instant) {
-        self.lock().make_room(0, now);
+        self.0.lock().make_room(0, now);
     }
 
     /// Returns the entries with these numbers until they have `bytes_max` bytes, but at least one.
     pub(crate) fn get(&self, numbers: &BTreeSet<u64>, bytes_max: usize) -> Vec<Bytes> {
-        let (entries, mut found, mut bytes) = (self.lock(), Vec::new(), 0);
+        let (entries, mut found, mut bytes) = (self.0.lock(), Vec::new(), 0);
         for (_, entry) in numbers.iter().filter_map(|number| entries.by_number.get(number)) {
             bytes += entry.len();
             if bytes > bytes_max && !found.is_empty() {

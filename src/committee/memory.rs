@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 use std::hash::Hash;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use aegis_crypto::{Fingerprint, VerifiedSignatures};
+use aegis_locks::Mutex;
 
 /// Number of signatures in a generation. The cache keeps two generations and needs 32 bytes for each signature.
 const GENERATION_MAX: usize = 1 << 18;
@@ -40,20 +40,13 @@ impl<T: Eq + Hash> Generations<T> {
 #[derive(Debug, Default)]
 pub struct SignatureMemory(Mutex<Generations<Fingerprint>>);
 
-impl SignatureMemory {
-    // The sets are consistent after every operation, even if the lock is poisoned.
-    fn lock(&self) -> MutexGuard<'_, Generations<Fingerprint>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 impl VerifiedSignatures for SignatureMemory {
     fn is_verified(&self, signature: &Fingerprint) -> bool {
-        self.lock().contains(signature)
+        self.0.lock().contains(signature)
     }
 
     fn remember(&self, signature: Fingerprint) {
-        self.lock().insert(signature);
+        self.0.lock().insert(signature);
     }
 }
 
@@ -72,7 +65,7 @@ mod tests {
         for newest in [1, GENERATION_MAX / 2, GENERATION_MAX] {
             assert!(memory.is_verified(&nth(3 * GENERATION_MAX - newest)));
         }
-        let generations = memory.lock();
+        let generations = memory.0.lock();
         assert!(generations.current.len() + generations.previous.len() <= 2 * GENERATION_MAX);
     }
 }

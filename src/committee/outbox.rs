@@ -2,10 +2,11 @@
 //! not delay the others.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_peers::{NodeId, PeerMethod};
+use aegis_locks::Mutex;
 use bytes::Bytes;
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;
@@ -36,15 +37,9 @@ struct OutboxQueue {
 }
 
 impl OutboxQueue {
-    // No code panics while it holds the lock, so the data is consistent even if the lock is
-    // poisoned.
-    fn lock(&self) -> MutexGuard<'_, WaitingMessages> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Adds a message. Returns how many older messages were dropped to make room.
     fn push(&self, message: Bytes) -> u64 {
-        let mut waiting = self.lock();
+        let mut waiting = self.waiting.lock();
         let mut dropped = 0;
         while waiting.messages.len() >= WAITING_MAX
             || (waiting.bytes + message.len() > WAITING_BYTES_MAX && waiting.bytes > 0)
@@ -63,7 +58,7 @@ impl OutboxQueue {
     }
 
     fn pop(&self) -> Option<Bytes> {
-        let mut waiting = self.lock();
+        let mut waiting = self.waiting.lock();
         let message = waiting.messages.pop_front()?;
         waiting.bytes -= message.len();
         Some(message)
@@ -183,7 +178,7 @@ mod tests {
         let large = Bytes::from(vec![0; aegis_pbft::MESSAGE_BYTES_MAX]);
         queue.push(large.clone());
         queue.push(large.clone());
-        assert_eq!(queue.lock().messages.len(), 2, "the queue exceeds its maximum size");
+        assert_eq!(queue.waiting.lock().messages.len(), 2, "the queue exceeds its maximum size");
         assert_eq!(queue.pop(), Some(large));
     }
 }

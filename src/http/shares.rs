@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::net::{IpAddr, Ipv6Addr};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use aegis_ledger::{Principal, TokenNo};
+use aegis_locks::Mutex;
 
 /// A holder may have at most this many times the amount that is still free.
 const HELD_PER_FREE: usize = 7;
@@ -75,15 +76,10 @@ impl LimitedResource {
         Self(Arc::new(Mutex::new(Usage { free: total_for(max), by_holder: BTreeMap::new() })))
     }
 
-    // The data is consistent whenever the lock is free, so a poisoned lock can still be used.
-    fn lock(&self) -> MutexGuard<'_, Usage> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// The amount that is free.
     #[cfg(test)]
     pub(crate) fn free(&self) -> usize {
-        self.lock().free
+        self.0.lock().free
     }
 
     /// An empty share, which counts towards the limits of all these holders.
@@ -112,7 +108,7 @@ impl Share {
         if more == 0 {
             return true;
         }
-        let mut usage = self.shares.lock();
+        let mut usage = self.shares.0.lock();
         if !self.holders.iter().all(|holder| usage.allows(holder, more)) {
             return false;
         }
@@ -130,7 +126,7 @@ impl Drop for Share {
         if self.held == 0 {
             return;
         }
-        let mut usage = self.shares.lock();
+        let mut usage = self.shares.0.lock();
         usage.free += self.held;
         for holder in &self.holders {
             if let Some(held) = usage.by_holder.get_mut(holder) {
@@ -165,7 +161,7 @@ mod tests {
             assert_eq!(shares.free(), max.div_ceil(HELD_PER_FREE));
             assert!(!take_all(&shares, &holder(2)).is_empty(), "{max}");
             drop(first);
-            assert!(shares.lock().by_holder.is_empty());
+            assert!(shares.0.lock().by_holder.is_empty());
         }
     }
 

@@ -8,10 +8,11 @@
 use std::fs;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
+use std::sync::Arc;
 
 use aegis_answers::RemedyCommand;
+use aegis_locks::RwLock;
 use aegis_answers::node::Alarm;
 use aegis_config::Config;
 use aegis_files::secret;
@@ -83,7 +84,7 @@ impl ApiCertificate {
 
     /// Reports the certificate's expiry in metrics, and logs an error if the certificate is not valid now.
     pub(crate) fn announce(&self) -> Result<()> {
-        let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
+        let current = self.current.read();
         let validity = validity(&current, &self.certificate)?;
         gauges::api_certificate_ends(*validity.end());
         if let Err(error) = self.check(&validity) {
@@ -97,7 +98,7 @@ impl ApiCertificate {
 
     /// Returns an alarm if the certificate should have been renewed by now.
     pub(crate) fn alarm(&self, node: u64) -> Option<Alarm> {
-        let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
+        let current = self.current.read();
         let validity = validity(&current, &self.certificate).ok()?;
         is_late(&validity, SystemTime::now()).then(|| {
             let problem = format!(
@@ -115,7 +116,7 @@ impl ApiCertificate {
     /// Returns an alarm if the certificate is not for the node's address. One of another authority may be meant for a
     /// public name alone.
     pub(crate) fn name_alarm(&self, node: u64, address: &str) -> Option<Alarm> {
-        let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
+        let current = self.current.read();
         let leaf = current.end_entity_cert().ok()?;
         let (_, parsed) = parse_x509_certificate(leaf).ok()?;
         let host = address.rsplit_once(':')?.0.trim_matches(['[', ']']);
@@ -151,7 +152,7 @@ impl ApiCertificate {
     /// Uses a new certificate for new connections.
     pub(crate) fn replace(&self, successor: LoadedCertificate) {
         gauges::api_certificate_ends(successor.ends);
-        *self.current.write().unwrap_or_else(PoisonError::into_inner) = successor.key;
+        *self.current.write() = successor.key;
     }
 
     fn check(&self, validity: &RangeInclusive<SystemTime>) -> Result<()> {
@@ -197,7 +198,7 @@ impl ApiCertificate {
 
 impl ResolvesServerCert for ApiCertificate {
     fn resolve(&self, _: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
+        let current = self.current.read();
         Some(Arc::clone(&current))
     }
 }
@@ -209,7 +210,7 @@ pub fn follow_certificate(certificate: &Path, key: &Path, warn: fn(String)) -> R
     tokio::spawn(async move {
         loop {
             match served.next_successor(&mut files).await {
-                Ok(successor) => *served.current.write().unwrap_or_else(PoisonError::into_inner) = successor.key,
+                Ok(successor) => *served.current.write() = successor.key,
                 Err(error) => warn(format!("cannot use the changed certificate; the old one stays in use: {error:#}")),
             }
         }

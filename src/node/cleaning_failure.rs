@@ -1,10 +1,11 @@
 //! The alarm about a cleaning that keeps failing.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_answers::node::Alarm;
+use aegis_locks::Mutex;
 
 /// A backup or an election can delay a cleaning for some minutes.
 const FAILING_MAX: Duration = Duration::from_secs(600);
@@ -16,18 +17,14 @@ type Failures = BTreeMap<&'static str, (Instant, String)>;
 pub(crate) struct CleaningFailure(Arc<Mutex<Failures>>);
 
 impl CleaningFailure {
-    fn failures(&self) -> MutexGuard<'_, Failures> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn record(&self, data: &'static str, error: Option<String>, now: Instant) {
-        let mut failures = self.failures();
+        let mut failures = self.0.lock();
         let since = failures.remove(data).map_or(now, |(since, _)| since);
         failures.extend(error.map(|error| (data, (since, error))));
     }
 
     pub(crate) fn alarm(&self, now: Instant) -> Option<Alarm> {
-        let failures = self.failures();
+        let failures = self.0.lock();
         let (data, (_, error)) = failures.iter().find(|(_, (since, _))| now.duration_since(*since) >= FAILING_MAX)?;
         let problem = format!("{data} are still in this node's files, because their removal keeps failing: {error}");
         let remedy = "remove the cause, or restart the node; it tries again by itself";

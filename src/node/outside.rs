@@ -1,11 +1,12 @@
 //! Work that depends on something outside of the cluster, such as a file beside the store. It may hang on all nodes at
 //! once, so it runs on threads for which neither a runtime nor the end of the process waits (ADR 82).
 
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
+use aegis_locks::{Condvar, Mutex};
 use tokio::sync::oneshot;
 
 /// A caller waits this long for a read, and then gets the previous value.
@@ -40,30 +41,25 @@ struct LastRead<T> {
 
 impl<T: Clone + Default + Send + 'static> OutsideValue<T> {
     pub(crate) fn new(read: impl Fn() -> T + Send + Sync + 'static) -> Self {
-        Self(Arc::new(Source { read: Box::new(read), state: Mutex::default(), ended: Condvar::new() }))
+        Self(Arc::new(Source { read: Box::new(read), state: Mutex::default(), ended: Condvar::default() }))
     }
 
     /// Returns the last value if the read hangs, or if no thread can be started.
     pub(crate) fn get(&self) -> T {
-        let mut state = self.0.state();
+        let mut state = self.0.state.lock();
         if state.running_since.is_none() {
             let source = Arc::clone(&self.0);
             state.running_since = spawn(move || source.refresh()).ok().map(|()| Instant::now());
         }
         let left = state.running_since.map_or(Duration::ZERO, |since| PATIENCE.saturating_sub(since.elapsed()));
-        let waited = self.0.ended.wait_timeout_while(state, left, |state| state.running_since.is_some());
-        waited.unwrap_or_else(PoisonError::into_inner).0.value.clone()
+        self.0.ended.wait_while(state, Some(left), |state| state.running_since.is_some()).value.clone()
     }
 }
 
 impl<T> Source<T> {
-    fn state(&self) -> MutexGuard<'_, LastRead<T>> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn refresh(&self) {
         let value = (self.read)();
-        *self.state() = LastRead { value, running_since: None };
+        *self.state.lock() = LastRead { value, running_since: None };
         self.ended.notify_all();
     }
 }

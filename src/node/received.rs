@@ -3,9 +3,10 @@
 
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use aegis_ledger::SignedBallot;
+use aegis_locks::Mutex;
 use bytes::Bytes;
 
 const ENTRIES_MAX: usize = 1_024;
@@ -24,14 +25,9 @@ struct Waiting {
 }
 
 impl ReceivedEntries {
-    // No code panics while it holds the lock, so the data is consistent even if the lock is poisoned.
-    fn lock(&self) -> MutexGuard<'_, Waiting> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Adds an encoded entry with its ballots. The oldest entries make room: most of them never reached the log.
     pub(super) fn add(&self, encoded: Bytes, ballots: Vec<Arc<SignedBallot>>) {
-        let mut waiting = self.lock();
+        let mut waiting = self.waiting.lock();
         waiting.bytes += encoded.len();
         waiting.entries.push_back((encoded, ballots));
         while waiting.entries.len() > ENTRIES_MAX || waiting.bytes > BYTES_MAX {
@@ -40,7 +36,7 @@ impl ReceivedEntries {
     }
 
     pub(super) fn take(&self, encoded: &[u8]) -> Option<Vec<Arc<SignedBallot>>> {
-        let mut waiting = self.lock();
+        let mut waiting = self.waiting.lock();
         let place = waiting.entries.iter().position(|(known, _)| known == encoded)?;
         waiting.remove(place)
     }
@@ -76,6 +72,6 @@ mod tests {
         let taken = ["0", "2", "2", "1"].map(|entry| received.take(entry.as_bytes()).is_some());
         assert_eq!(taken, [false, true, false, true]);
         received.add(vec![0; BYTES_MAX].into(), Vec::new());
-        assert_eq!(received.lock().entries.len(), 1);
+        assert_eq!(received.waiting.lock().entries.len(), 1);
     }
 }

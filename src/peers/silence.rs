@@ -1,10 +1,10 @@
 //! A timeout that does not end while a message advances.
 
 use std::pin::pin;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use tokio::time::error::Elapsed;
+use aegis_locks::Mutex;
 use tokio::time::{Instant, timeout_at};
 
 /// Each byte postpones the timeout by this time, which makes 64 kbit/s. So a peer cannot hold a call with a trickle.
@@ -20,22 +20,18 @@ impl SilenceTimeout {
         Self { timeout, deadline: Mutex::new(Instant::now() + timeout) }
     }
 
-    fn deadline(&self) -> MutexGuard<'_, Instant> {
-        self.deadline.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn advance(&self, bytes: usize) {
         let gained = TIME_PER_BYTE * u32::try_from(bytes).unwrap_or(u32::MAX);
-        let mut deadline = self.deadline();
+        let mut deadline = self.deadline.lock();
         *deadline = (*deadline + gained).min(Instant::now() + self.timeout);
     }
 
     pub(crate) async fn limit<T>(&self, work: impl Future<Output = T>) -> Result<T, Elapsed> {
         let mut work = pin!(work);
         loop {
-            let deadline = *self.deadline();
+            let deadline = *self.deadline.lock();
             let result = timeout_at(deadline, &mut work).await;
-            if result.is_ok() || deadline == *self.deadline() {
+            if result.is_ok() || deadline == *self.deadline.lock() {
                 return result;
             }
         }

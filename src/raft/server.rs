@@ -1,8 +1,9 @@
 //! The server side of the Raft protocol: handles the requests of other nodes.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_peers::{FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError};
+use aegis_locks::Mutex;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt, TryFutureExt as _, future, stream};
@@ -150,7 +151,7 @@ impl Handlers {
                 // The leader has closed the stream, so no node receives this refusal.
                 (_, Err(error)) => Err(PeerRefusal::new(RefusalCode::Malformed, error).into()),
             };
-            let keep = |rejection| *stop.lock().unwrap_or_else(PoisonError::into_inner) = Some(rejection);
+            let keep = |rejection| *stop.lock() = Some(rejection);
             let request = request.map_err(keep).ok()?;
             Some((request, (input, screening, stop)))
         });
@@ -162,7 +163,7 @@ impl Handlers {
         });
         let this = self.clone();
         let last = stream::iter([()]).filter_map(move |()| {
-            let reason = stop.lock().unwrap_or_else(PoisonError::into_inner).take();
+            let reason = stop.lock().take();
             future::ready(reason.map(|reason| this.reject(reason).map_err(StreamError::Refused)))
         });
 

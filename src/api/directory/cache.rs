@@ -1,9 +1,10 @@
 //! Keeps the directories of spaces, and brings each one up to date when it is used.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, MutexGuard};
 
 use aegis_ledger::{AgentRecord, Archive, ArchiveError, LogIndex, Record as _, SpaceId, key, query};
+use aegis_locks::Mutex;
 
 use super::{AgentChanges, Directory, DirectoryEntry};
 
@@ -75,9 +76,8 @@ impl Directories {
     }
 }
 
-// A panic leaves nothing half changed behind, so a poisoned lock can still be used.
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+    mutex.lock()
 }
 
 impl KeptDirectories {

@@ -1,9 +1,9 @@
 //! Remembers which agents the latest log entries have changed. This is in the node's memory, and is not replicated.
 
 use std::collections::{BTreeSet, VecDeque};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use aegis_ledger::{AgentId, Change, LogIndex, Table};
+use aegis_locks::Mutex;
 
 /// A directory that has missed more changes than this is read again.
 const CHANGES_KEPT_MAX: usize = 20_000;
@@ -25,7 +25,7 @@ impl AgentChanges {
     pub fn record(&self, index: LogIndex, changes: &[Change]) {
         let rows = changes.iter().filter(|row| row.table == Table::Agents);
         let ids = rows.filter_map(|row| str::from_utf8(&row.key).ok()?.parse::<AgentId>().ok());
-        let mut recent = self.lock();
+        let mut recent = self.0.lock();
         let recent = recent.get_or_insert_with(|| RecentChanges {
             after: LogIndex(index.0.saturating_sub(1)),
             until: index,
@@ -41,7 +41,7 @@ impl AgentChanges {
 
     /// Forgets all changes, because a snapshot has replaced the tables.
     pub fn forget(&self) {
-        *self.lock() = None;
+        *self.0.lock() = None;
     }
 
     /// Returns the agents with an id prefix that have changed between two log entries, and the entry up to which this is
@@ -56,17 +56,13 @@ impl AgentChanges {
         if until <= after {
             return Some((BTreeSet::new(), after));
         }
-        let recent = self.lock();
+        let recent = self.0.lock();
         let recent = recent.as_ref().filter(|recent| recent.after <= after)?;
         let [first, end] = [after, until].map(|at| recent.agents.partition_point(|it| it.0 <= at));
         let ids = recent.agents.range(first..end).map(|(_, id)| id).filter(|id| id.as_str().starts_with(id_prefix));
         Some((ids.cloned().collect(), recent.until.clamp(after, until)))
     }
 
-    // No method can panic halfway, so a poisoned lock can still be used.
-    fn lock(&self) -> MutexGuard<'_, Option<RecentChanges>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 #[cfg(test)]

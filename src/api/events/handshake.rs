@@ -2,9 +2,10 @@
 //! REST API.
 
 use std::convert::Infallible;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_ledger::{EventPosition, ProblemCode};
+use aegis_locks::Mutex;
 use bytes::Bytes;
 use http::header::{
     ALLOW, CONNECTION, HOST, ORIGIN, SEC_WEBSOCKET_ACCEPT, SEC_WEBSOCKET_KEY, SEC_WEBSOCKET_VERSION, UPGRADE,
@@ -47,7 +48,7 @@ pub(super) async fn accept_subscription(edge: Arc<Edge>, stream: TcpStream) -> O
             let upgrade = hyper::upgrade::on(&mut request);
             let (request, _) = request.into_parts();
             let outcome = accept(&edge, &request).await.map(|(reply, subscription)| {
-                let mut accepted = accepted.lock().unwrap_or_else(PoisonError::into_inner);
+                let mut accepted = accepted.lock();
                 *accepted = Some((upgrade, subscription));
                 reply
             });
@@ -62,7 +63,7 @@ pub(super) async fn accept_subscription(edge: Arc<Edge>, stream: TcpStream) -> O
     if let Err(error) = served {
         tracing::debug!(%error, "handshake failed");
     }
-    let accepted = accepted.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let accepted = accepted.into_inner();
     let (upgrade, subscription) = accepted?;
     match upgrade.await {
         Ok(upgraded) => Some((upgraded, subscription)),

@@ -1,9 +1,9 @@
 //! Counts the votes and decisions of the last minutes. Each event is read once, and only if somebody asks.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 
 use aegis_answers::Time;
+use aegis_locks::Mutex;
 use aegis_answers::node::Activity;
 use aegis_ledger::query::{self, EventsPage};
 use aegis_ledger::{Archive, ArchiveError, Event, EventKind, LedgerTime, ReadAccess, SpaceId, SpaceRecord};
@@ -43,7 +43,7 @@ impl ActivityCounts {
     ) -> Result<Activity, ArchiveError> {
         let last = now.0 / INTERVAL_MS;
         let first = last.saturating_sub(INTERVALS - 1);
-        let mut counted = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut counted = self.0.lock();
         counted.catch_up(archive, first)?;
         counted.spaces.retain(|_, SpaceCounts { intervals, .. }| {
             intervals.retain(|interval, _| *interval >= first);

@@ -7,10 +7,11 @@
 use std::collections::BTreeMap;
 use std::mem;
 use std::pin::pin;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::{Arc, MutexGuard};
 
 use aegis_ledger::{Answer, BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
+use aegis_locks::Mutex;
 use futures::future::BoxFuture;
 use tokio::sync::oneshot;
 use tokio::task::yield_now;
@@ -101,11 +102,6 @@ impl BallotGroups {
         Arc::new(Self { submit_entry: Box::new(submit_entry), by_space: Mutex::default() })
     }
 
-    // The groups are consistent whenever the lock is free, so a poisoned lock can still be used.
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<VoterSpace, Group>> {
-        self.by_space.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Submits a ballot, alone or with others, and returns its result.
     pub(super) async fn cast(self: &Arc<Self>, ballot: ReceivedBallot) -> Cast {
         match self.join(ballot) {
@@ -120,7 +116,7 @@ impl BallotGroups {
 
     fn join(self: &Arc<Self>, ballot: ReceivedBallot) -> Joined {
         let space = ballot.signed.ballot().voter.space();
-        let mut groups = self.lock();
+        let mut groups = self.by_space.lock();
         let group = groups.entry(space.clone()).or_default();
         if group.in_progress == 0 {
             return Joined::First(ballot, self.take_turn(group, space));
@@ -201,7 +197,7 @@ impl GroupTurn {
         let (began, mut before, mut idle) = (Instant::now(), 0, 0);
         loop {
             {
-                let mut groups = self.groups.lock();
+                let mut groups = self.groups.by_space.lock();
                 let group = groups.entry(self.space.clone()).or_default();
                 let count = group.waiting.len();
                 idle = if count == before { idle + 1 } else { 0 };
@@ -220,7 +216,7 @@ impl GroupTurn {
 
 impl Drop for GroupTurn {
     fn drop(&mut self) {
-        let mut groups = self.groups.lock();
+        let mut groups = self.groups.by_space.lock();
         if let Some(group) = groups.get_mut(&self.space) {
             group.in_progress -= 1;
         }

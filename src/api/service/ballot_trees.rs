@@ -1,9 +1,10 @@
 //! A cache for the trees of counted ballots. After a vote, many voters ask for the proof that theirs was counted.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_ledger::query::{BallotTree, CountedBallot};
+use aegis_locks::Mutex;
 use aegis_ledger::{Archive, ArchiveError, Ordinal};
 
 /// The most ballots in all cached trees together. The largest vote fits; a ballot takes 64 bytes.
@@ -18,7 +19,7 @@ type CachedTree = (Ordinal, Arc<BallotTree>);
 impl BallotTrees {
     /// Returns the tree with this ballot. Callers that need it while another caller is reading it wait for the result.
     pub(crate) fn read(&self, archive: &dyn Archive, counted: &CountedBallot) -> Result<Arc<BallotTree>, ArchiveError> {
-        let mut trees = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut trees = self.0.lock();
         let place = trees.iter().position(|(closing, _)| *closing == counted.closing);
         let (_, tree) = match place.and_then(|place| trees.remove(place)) {
             Some(known) => known,

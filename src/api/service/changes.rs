@@ -1,9 +1,10 @@
 //! Notifies requests that wait for a change of a proposal. A request is only woken by events about its proposal.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_ledger::ProposalNo;
+use aegis_locks::Mutex;
 use aegis_ledger::query::{self, EventsPage};
 use tokio::sync::Notify;
 
@@ -28,7 +29,7 @@ struct WaitingRequests {
 impl ChangeNotifier {
     /// Returns a notifier for events about a proposal. It works as long as the caller keeps it.
     pub(crate) fn notifier_for(&self, service: &Arc<Service>, no: ProposalNo) -> Arc<Notify> {
-        let mut waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = self.0.lock();
         let notify = Arc::clone(waiting.by_proposal.entry(no).or_default());
         if !std::mem::replace(&mut waiting.is_followed, true) {
             tokio::spawn(follow(Arc::clone(service)));
@@ -39,7 +40,7 @@ impl ChangeNotifier {
     /// Wakes the requests that wait for these proposals, or all requests for `None`. Returns true if requests are still
     /// waiting.
     fn wake(&self, proposals: Option<&[ProposalNo]>) -> bool {
-        let mut waiting = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut waiting = self.0.lock();
         waiting.by_proposal.retain(|_, notify| Arc::strong_count(notify) > 1);
         match proposals {
             None => waiting.by_proposal.values().for_each(|notify| notify.notify_waiters()),

@@ -7,9 +7,9 @@
 //! the ledger each time.
 
 use std::collections::HashMap;
-use std::sync::{PoisonError, RwLock};
 
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey, Typ};
+use aegis_locks::RwLock;
 use aegis_ledger::{AgentId, Archive, ArchiveError, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query};
 
 use super::{CallerIdentity, Service};
@@ -37,7 +37,7 @@ impl KeyCache {
     fn get(&self, agent: &AgentId, kid: &Kid) -> Option<PublicKey> {
         let matching = |(owner, key): &(AgentId, PublicKey)| (owner == agent).then_some(*key);
         let older = {
-            let generations = self.generations.read().unwrap_or_else(PoisonError::into_inner);
+            let generations = self.generations.read();
             if let Some(known) = generations.younger.get(kid) {
                 return matching(known);
             }
@@ -48,7 +48,7 @@ impl KeyCache {
     }
 
     fn insert(&self, agent: AgentId, kid: Kid, key: PublicKey) {
-        let mut generations = self.generations.write().unwrap_or_else(PoisonError::into_inner);
+        let mut generations = self.generations.write();
         if generations.younger.len() >= GENERATION_MAX {
             generations.older = std::mem::take(&mut generations.younger);
         }
@@ -244,7 +244,7 @@ mod tests {
             }
         }
         assert_eq!(known.get(&alice, &unused.kid()), None);
-        let generations = known.generations.read().unwrap();
+        let generations = known.generations.read();
         assert!(generations.younger.len() <= GENERATION_MAX);
         assert!(generations.older.len() <= GENERATION_MAX);
     }

@@ -1,9 +1,9 @@
 //! Refuses ballots while more arrive than the cluster can take, before their signatures cost any time. A burst only waits.
 
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_http::{Holder, LimitedResource, Share};
+use aegis_locks::Mutex;
 use tokio::time::Instant;
 
 /// So many ballots in progress keep a cluster busy, also on a long link. Further ones only wait longer.
@@ -33,7 +33,7 @@ impl OverloadGuard {
         if share.grow_to(1) {
             return Ok(share);
         }
-        let (mut excess, now) = (self.excess.lock().unwrap_or_else(PoisonError::into_inner), Instant::now());
+        let (mut excess, now) = (self.excess.lock(), Instant::now());
         let began = excess.filter(|(_, seen)| now - *seen < CALM).map_or(now, |(began, _)| began);
         *excess = Some((began, now));
         (now - began < BURST_MAX).then_some(share).ok_or(Overloaded)

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+
+use aegis_locks::Mutex;
 
 /// Allows each caller a number of acts in a period. A caller that has rested can use them all at once.
 pub(super) struct RateLimit<K> {
@@ -31,7 +32,7 @@ impl<K: Ord + Clone> RateLimit<K> {
 
     /// Counts an act if the caller may do it. Otherwise returns the time after which it may.
     pub(super) fn admit(&self, caller: &K, now: Instant) -> Result<(), Duration> {
-        let mut table = self.table();
+        let mut table = self.table.lock();
         self.check_in(&table, caller, now)?;
         self.charge_in(&mut table, caller, now);
         Ok(())
@@ -39,12 +40,12 @@ impl<K: Ord + Clone> RateLimit<K> {
 
     /// Like [`Self::admit`], but counts nothing.
     pub(super) fn check(&self, caller: &K, now: Instant) -> Result<(), Duration> {
-        self.check_in(&self.table(), caller, now)
+        self.check_in(&self.table.lock(), caller, now)
     }
 
     /// Counts an act that has happened, even beyond the allowance. The caller then has to wait longer.
     pub(super) fn charge(&self, caller: &K, now: Instant) {
-        self.charge_in(&mut self.table(), caller, now);
+        self.charge_in(&mut self.table.lock(), caller, now);
     }
 
     fn check_in(&self, table: &RateTable<K>, caller: &K, now: Instant) -> Result<(), Duration> {
@@ -69,10 +70,6 @@ impl<K: Ord + Clone> RateLimit<K> {
         rested_at + self.period / self.count.get()
     }
 
-    // The table is consistent whenever the lock is free, so a poisoned lock can still be used.
-    fn table(&self) -> MutexGuard<'_, RateTable<K>> {
-        self.table.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 #[cfg(test)]
@@ -110,6 +107,6 @@ mod tests {
     fn rested_callers_are_forgotten() {
         let (limit, start) = (twenty_a_second(), Instant::now());
         (0..10_000).for_each(|caller| limit.charge(&caller, start + caller * SECOND));
-        assert!(limit.table().rested_at.len() <= 66);
+        assert!(limit.table.lock().rested_at.len() <= 66);
     }
 }

@@ -1,9 +1,9 @@
 //! Warns voters whose reasons are too short for a vote that is weighted by confidence.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use aegis_ledger::{EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, Method, ProposalNo, query};
+use aegis_locks::Mutex;
 
 use crate::backend::{Backend, Consistency};
 use crate::problem::Problem;
@@ -34,13 +34,13 @@ impl ReasonRules {
     }
 
     async fn needs_reasons(&self, backend: &dyn Backend, no: ProposalNo) -> Result<bool, Problem> {
-        if let Some(known) = self.lock().get(&no) {
+        if let Some(known) = self.0.lock().get(&no) {
             return Ok(*known);
         }
         for consistency in [Consistency::Stale, Consistency::Linearizable] {
             let view = backend.view(consistency).await?;
             if let Some(terms) = query::proposal(&*view.archive, no)?.and_then(|it| it.record.frozen) {
-                let mut cached = self.lock();
+                let mut cached = self.0.lock();
                 if cached.len() >= CACHED_MAX {
                     cached.clear();
                 }
@@ -50,7 +50,4 @@ impl ReasonRules {
         Ok(false)
     }
 
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<ProposalNo, bool>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }

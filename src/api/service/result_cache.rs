@@ -2,9 +2,10 @@
 //! their view has the same rows from which it was built (ADR 76).
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, MutexGuard};
 
 use aegis_ledger::{Archive, ArchiveError, ProposalNo, ReadAccess, RowGroup, RowVersion, ScanOrder, Table, Visitor};
+use aegis_locks::Mutex;
 use bytes::Bytes;
 
 /// A larger cache is emptied.
@@ -34,7 +35,7 @@ pub(crate) struct TrackedArchive {
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+    mutex.lock()
 }
 
 impl ResultCache {

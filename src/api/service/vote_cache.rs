@@ -1,10 +1,11 @@
 //! A cache for the votes that an analysis has read. Clients often ask for several pages or several analyses in a row,
 //! and the votes are then read only once.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_ledger::analysis::History;
+use aegis_locks::Mutex;
 use aegis_ledger::{Archive, ArchiveError, ReadAccess, query};
 
 /// How long the votes are kept after the last analysis.
@@ -25,10 +26,6 @@ struct CachedVotes {
 }
 
 impl VoteCache {
-    fn lock(&self) -> MutexGuard<'_, Option<CachedVotes>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns the votes on at most `count` of the newest decided proposals. Callers that need the votes while another
     /// caller is reading them wait for the result.
     pub(crate) fn read(
@@ -38,7 +35,7 @@ impl VoteCache {
         read_access: &ReadAccess,
     ) -> Result<Arc<History>, ArchiveError> {
         let closings = query::core(archive)?.closings;
-        let mut cached = self.lock();
+        let mut cached = self.0.lock();
         let known = cached
             .as_mut()
             .filter(|read| (read.closings, read.count, &read.read_access) == (closings, count, read_access));
@@ -62,7 +59,7 @@ impl VoteCache {
     /// Waits for [`CACHED_FOR`], then deletes the votes if nobody has used them in that time.
     pub(crate) async fn forget(self) {
         tokio::time::sleep(CACHED_FOR).await;
-        let mut cached = self.lock();
+        let mut cached = self.0.lock();
         if cached.as_ref().is_some_and(|read| read.used.elapsed() >= CACHED_FOR) {
             *cached = None;
         }

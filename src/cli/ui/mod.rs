@@ -12,10 +12,11 @@ mod source;
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_client::ClientError;
+use aegis_locks::Mutex;
 use aegis_client::proposing::document_of;
 use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, encryption, home};
 use aegis_crypto::SecretKey;
@@ -196,7 +197,7 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
 impl UiServer {
     /// Sets the cookie, if the link is opened for the first time.
     fn begin_session(&self, secret: &str) -> Response {
-        let mut start = self.start.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut start = self.start.lock();
         if start.as_deref() != Some(secret) {
             return refuse("this link was opened before; run `aegis ui` again");
         }

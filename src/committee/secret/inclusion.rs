@@ -8,10 +8,11 @@
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_ledger::query::MeetingStatement;
 use aegis_ledger::{Command, LedgerTime, ProposalNo, SignatureId, SigningMessage, key, query};
 use aegis_peers::NodeId;
@@ -92,11 +93,6 @@ pub(crate) struct HeldContributions {
 }
 
 impl HeldContributions {
-    // No code panics while it holds the lock, so the data is consistent even if the lock is poisoned.
-    fn lock(&self) -> MutexGuard<'_, HeldState> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Holds a contribution of this seat, or one that another node has sent. Returns false if the command is no
     /// contribution, or if the node has sent too many.
     pub(crate) fn hold(&self, from: Option<NodeId>, command: Command) -> bool {
@@ -113,7 +109,7 @@ impl HeldContributions {
             _ if MeetingStatement::of(&command).is_some() => Subject::Statement(command.digest()),
             _ => return false,
         };
-        let held = &mut self.lock().held;
+        let held = &mut self.state.lock().held;
         let before = held.get(&(from, subject));
         let is_statement = subject.is_statement();
         let of_node = held.keys().filter(|(node, other)| *node == from && other.is_statement() == is_statement);
@@ -133,20 +129,20 @@ impl HeldContributions {
     /// Waits until a contribution is held, or a leader is suspected.
     async fn needs_check(&self) {
         let is_idle = |state: &HeldState| state.held.is_empty() && state.suspicion.is_none();
-        while is_idle(&self.lock()) {
+        while is_idle(&self.state.lock()) {
             self.added.notified().await;
         }
     }
 
     /// Returns the time since which the ledger has lacked contributions that were submitted to this leader.
     pub(crate) fn missing_since(&self, leader: Leader) -> Option<Instant> {
-        let suspicion = self.lock().suspicion?;
+        let suspicion = self.state.lock().suspicion?;
         (suspicion.leader.node == leader.node && suspicion.quiet_checks == 0).then_some(suspicion.since)
     }
 
     fn due(&self) -> Vec<(Slot, HeldContribution)> {
         let mut due = Vec::new();
-        for (slot, held) in &mut self.lock().held {
+        for (slot, held) in &mut self.state.lock().held {
             if std::mem::replace(&mut held.is_due, true) {
                 due.push((*slot, held.clone()));
             }
@@ -156,7 +152,7 @@ impl HeldContributions {
 
     /// Records to which leader a contribution was submitted, unless a newer one has replaced it.
     fn submitted(&self, slot: Slot, command: &Command, leader: Option<Leader>) {
-        let mut state = self.lock();
+        let mut state = self.state.lock();
         if let Some(held) = state.held.get_mut(&slot).filter(|it| it.command == *command) {
             held.submitted_to = leader;
         }
@@ -164,7 +160,7 @@ impl HeldContributions {
 
     /// Forgets a contribution, unless a newer one has replaced it.
     fn forget(&self, slot: Slot, command: &Command) {
-        let held = &mut self.lock().held;
+        let held = &mut self.state.lock().held;
         if held.get(&slot).is_some_and(|it| it.command == *command) {
             held.remove(&slot);
         }
@@ -172,7 +168,7 @@ impl HeldContributions {
 
     /// Records the result of a check: the leader that has left out a contribution, if there is one.
     fn checked(&self, dropped_by: Option<Leader>, now: Instant) {
-        let suspicion = &mut self.lock().suspicion;
+        let suspicion = &mut self.state.lock().suspicion;
         *suspicion = match dropped_by {
             Some(leader) => {
                 let before = suspicion.filter(|it| it.leader.node == leader.node);

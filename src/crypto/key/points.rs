@@ -2,9 +2,10 @@
 //! checked whenever its agent's record is read. Decoding alone takes a tenth of that time.
 
 use std::collections::HashMap;
-use std::sync::{LazyLock, PoisonError, RwLock};
+use std::sync::LazyLock;
 
 use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsPoint};
+use aegis_locks::RwLock;
 
 use super::{IDENTITY, PUBLIC_KEY_LEN, PublicKeyError};
 
@@ -22,7 +23,6 @@ struct CachedPoint {
 }
 
 pub(super) struct PointCache {
-    // Every entry is right whenever the lock is free, so a poisoned lock can still be used.
     points: RwLock<HashMap<KeyBytes, CachedPoint>>,
     keys_max: usize,
 }
@@ -51,12 +51,12 @@ impl PointCache {
     }
 
     fn get(&self, key: &KeyBytes) -> Option<CachedPoint> {
-        let points = self.points.read().unwrap_or_else(PoisonError::into_inner);
+        let points = self.points.read();
         points.get(key).copied()
     }
 
     fn insert(&self, key: &KeyBytes, point: CachedPoint) {
-        let mut points = self.points.write().unwrap_or_else(PoisonError::into_inner);
+        let mut points = self.points.write();
         if points.len() >= self.keys_max {
             points.clear();
         }
@@ -95,7 +95,7 @@ mod tests {
             let key = SecretKey::from_seed(&[seed; 32]).public().0;
             assert_eq!(cache.decode(&key).unwrap().compress().0, key);
             assert_eq!(cache.check(&key), Ok(()));
-            assert!(cache.points.read().unwrap().len() <= 3);
+            assert!(cache.points.read().len() <= 3);
         }
     }
 

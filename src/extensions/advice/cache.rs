@@ -4,9 +4,10 @@
 //! The cache is used only for a space that the reader may see, and all such readers see the same closed votes.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use aegis_ledger::{Ordinal, ProposalNo, SpaceId};
+use aegis_locks::Mutex;
 
 use crate::forecast::PastVote;
 
@@ -38,7 +39,7 @@ impl AdviceCache {
     /// Reads or changes what is known about a space. `access` must not read the archive, since it holds the lock.
     pub(crate) fn with<T>(&self, space: Option<&SpaceId>, access: impl FnOnce(&mut CachedSpace) -> T) -> T {
         let space = space.cloned();
-        let mut cached = self.lock();
+        let mut cached = self.0.lock();
         if cached.spaces.len() >= SPACES_MAX && !cached.spaces.contains_key(&space) {
             let oldest = cached.spaces.values().map(|space| space.last_use).min();
             cached.spaces.retain(|_, it| Some(it.last_use) != oldest);
@@ -50,10 +51,6 @@ impl AdviceCache {
         access(space)
     }
 
-    // The cached data are always complete, so a poisoned lock can still be used.
-    fn lock(&self) -> MutexGuard<'_, CachedSpaces> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 #[cfg(test)]
@@ -68,7 +65,7 @@ mod tests {
             cache.with(None, |it| it.searched_to = 1);
             cache.with(Some(&space(n)), |it| it.searched_to = 1);
         }
-        assert_eq!(cache.lock().spaces.len(), SPACES_MAX);
+        assert_eq!(cache.0.lock().spaces.len(), SPACES_MAX);
         assert_eq!(cache.with(None, |it| it.searched_to), 1);
         assert_eq!(cache.with(Some(&space(0)), |it| it.searched_to), 0);
     }

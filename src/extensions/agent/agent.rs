@@ -4,10 +4,10 @@ mod asking;
 mod waiting;
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_answers::approvals::ApprovalDetails;
+use aegis_locks::Mutex;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
 use aegis_answers::{Target, Time};
 use aegis_client::consent::DescribedDocument;
@@ -250,7 +250,7 @@ impl ModelAgent {
 
     /// Formats an approval for the model, and records that the model has read it. Only then may the model answer it.
     fn show(&self, approval: &ApprovalDetails) -> Value {
-        let mut shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut shown = self.session.shown.lock();
         shown.insert(*approval.approval_id, question(approval));
         views::approval(approval)
     }
@@ -328,7 +328,7 @@ impl ModelAgent {
         let said = answer::read(&[vote.answer], &ballot.terms.method, &labels).map_err(of("answer"))?;
         let DescribedDocument { effect, .. } = DescribedDocument::of_ballot(&self.client, &ballot).await?;
         if matches!(effect, DocumentEffect::Signer(_)) && !said.holds_back() {
-            let mut shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut shown = self.session.shown.lock();
             if shown.insert(*ballot.form.proposal, ballot.text) != Some(ballot.text) {
                 let effect = effect.text();
                 return Err(wrong(format!(
@@ -361,7 +361,7 @@ impl ModelAgent {
     async fn answer(&self, given: ApprovalAnswer) -> Result<Value, AgentError> {
         let (ballot, approval) = answering::read(&self.client, &given.id).await?;
         let shown = {
-            let shown = self.session.shown.lock().unwrap_or_else(PoisonError::into_inner);
+            let shown = self.session.shown.lock();
             shown.get(&approval.approval_id.0).copied()
         };
         if shown != Some(question(&approval)) {

@@ -1,8 +1,8 @@
 //! The proposals that a measurement opens. They are cancelled at its end.
 
-use std::sync::{Mutex, PoisonError};
 
 use aegis_client::{Client, ClientError, CommandKeys};
+use aegis_locks::Mutex;
 use aegis_ledger::{ProposalNo, Step};
 use serde_json::{Value, json};
 
@@ -45,7 +45,7 @@ impl OpenedProposals {
     }
 
     fn all(&self) -> std::sync::MutexGuard<'_, Vec<ProposalNo>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        self.0.lock()
     }
 
     /// Cancels the proposals that are still open, as an administrator.

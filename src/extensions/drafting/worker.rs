@@ -8,9 +8,10 @@ use std::io;
 use std::mem;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, MutexGuard};
 
 use aegis_drafts::Crdt;
+use aegis_locks::Mutex;
 use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::cluster::DraftCluster;
@@ -174,5 +175,5 @@ impl ObjectWorker {
 
 /// Locks a mutex. No code panics while it changes the data, so they are usable even if the lock is poisoned.
 pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+    mutex.lock()
 }

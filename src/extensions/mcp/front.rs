@@ -1,9 +1,10 @@
 //! The side of a proxy that the model's program talks to.
 
 use std::convert::Infallible;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use bytes::Bytes;
+use aegis_locks::Mutex;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Request, Response};
@@ -50,13 +51,13 @@ struct RunningCalls {
 
 impl RunningCalls {
     fn add(&self, id: CallId, cancellation: CancellationToken) {
-        let mut all = self.cancellations.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.cancellations.lock();
         all.retain(|(_, it)| !it.is_cancelled());
         all.push((id, cancellation));
     }
 
     fn cancel(&self, fits: impl Fn(&CallId) -> bool) {
-        let all = self.cancellations.lock().unwrap_or_else(PoisonError::into_inner);
+        let all = self.cancellations.lock();
         for (_, cancellation) in all.iter().filter(|(id, _)| fits(id)) {
             cancellation.cancel();
         }

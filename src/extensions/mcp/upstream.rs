@@ -3,12 +3,13 @@
 use std::io;
 use std::pin::pin;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
+use std::sync::Arc;
 
 use rmcp::model::{
     CallToolRequest, CallToolRequestParams, CallToolResult, ClientRequest, ContentBlock, ServerResult, Tool,
 };
+use aegis_locks::RwLock;
 use rmcp::service::PeerRequestOptions;
 use rmcp::transport::streamable_http_client::StreamableHttpError;
 use rmcp::{ErrorData, Peer, RoleClient, ServiceError};
@@ -118,7 +119,7 @@ impl UpstreamServer {
             target.connect(&self.news).await
         };
         *connection = connected.await.map_err(|error| ErrorData::internal_error(error.to_string(), None))?;
-        *self.peer.write().unwrap_or_else(PoisonError::into_inner) = connection.service.peer().clone();
+        *self.peer.write() = connection.service.peer().clone();
         self.list().await.map_err(passed_on)
     }
 
@@ -188,7 +189,7 @@ impl UpstreamServer {
     }
 
     pub(crate) fn peer(&self) -> Peer<RoleClient> {
-        self.peer.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.peer.read().clone()
     }
 
     /// Like [`passed_on`], and has the connection checked before the next request.

@@ -15,10 +15,11 @@ mod tests;
 use std::io;
 use std::net::IpAddr;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_crypto::merkle::{ProveError, SubtreeHashes};
 use aegis_files::state::StateError;
 use aegis_gossip::{CALL_TIMEOUT_MAX, CALLS_PER_SECOND_MAX, CallerLimit, Position};
@@ -226,7 +227,7 @@ impl GossipHandle {
     }
 
     fn admits(&self, caller: IpAddr) -> bool {
-        let mut callers = self.callers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut callers = self.callers.lock();
         callers.admits(self.started.elapsed(), caller)
     }
 }

@@ -1,9 +1,10 @@
 //! Tells from a mail server's refusal whether the recipient is the cause, or the sender's quota.
 
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use tokio::time::Instant;
+use aegis_locks::Mutex;
 
 use crate::outbound::DeliveryError;
 
@@ -51,13 +52,13 @@ impl QuotaPause {
     pub(crate) fn note(&self, error: &DeliveryError) {
         if RefusalCause::of(error) == RefusalCause::Quota {
             let until = Instant::now() + error.retry_after.unwrap_or(TEMPORARY_PAUSE);
-            *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some((until, error.reason.clone()));
+            *self.0.lock() = Some((until, error.reason.clone()));
         }
     }
 
     /// Repeats the refusal until the pause is over.
     pub(crate) fn check(&self) -> Result<(), DeliveryError> {
-        let (pause, now) = (self.0.lock().unwrap_or_else(PoisonError::into_inner), Instant::now());
+        let (pause, now) = (self.0.lock(), Instant::now());
         match pause.as_ref().filter(|(until, _)| *until > now) {
             None => Ok(()),
             Some((until, reason)) => Err(DeliveryError {

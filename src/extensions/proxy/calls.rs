@@ -1,10 +1,11 @@
 //! What the proxy remembers of the calls that it has run. Nothing here lets a call through.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_ledger::ProposalNo;
+use aegis_locks::Mutex;
 use aegis_mcp::{CallToolResult, ErrorData, said};
 use jiff::Timestamp;
 use tokio::time::Instant;
@@ -76,7 +77,7 @@ pub(crate) struct CallMemories(Mutex<HashMap<String, Arc<tokio::sync::Mutex<Call
 
 impl CallMemories {
     pub(crate) fn of(&self, fingerprint: &str) -> Result<Arc<tokio::sync::Mutex<CallMemory>>, ProxyError> {
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.0.lock();
         all.retain(|_, memory| Arc::strong_count(memory) > 1 || memory.try_lock().is_ok_and(|it| it.is_needed()));
         if all.len() >= CALLS_MAX && !all.contains_key(fingerprint) {
             return Err(denied(format_args!("{CALLS_MAX} different calls are under way; try again later")));

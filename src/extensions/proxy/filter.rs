@@ -1,9 +1,10 @@
 //! Applies the policy to the list of tools and to each call.
 
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_mcp::front::{ProxyFront, ToolFilter};
+use aegis_locks::Mutex;
 use aegis_mcp::host_call::HostCall;
 use aegis_mcp::upstream::{CallError, UpstreamServer};
 use aegis_mcp::{CallToolResult, ErrorData, Tool, failed, said};
@@ -65,13 +66,13 @@ impl PolicyFilter {
         let changes = *self.server.changes().borrow();
         let tools = self.server.tools().await?;
         let allowed = tools.iter().filter(|tool| matches!(self.guarded.policy.access(tool), ToolAccess::Allowed));
-        *self.allowed.lock().unwrap_or_else(PoisonError::into_inner) =
+        *self.allowed.lock() =
             (changes, allowed.map(|tool| tool.name.to_string()).collect());
         Ok(tools)
     }
 
     fn is_known_as_allowed(&self, name: &str) -> bool {
-        let (changes, names) = &*self.allowed.lock().unwrap_or_else(PoisonError::into_inner);
+        let (changes, names) = &*self.allowed.lock();
         !self.server.is_doubtful()
             && *changes == *self.server.changes().borrow()
             && names.iter().any(|allowed| allowed == name)

@@ -8,10 +8,10 @@ pub(crate) mod pages;
 pub(crate) mod provider;
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_client::others::with_causes;
+use aegis_locks::Mutex;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_language::{Text, ToText, t};
 use base64::Engine as _;
@@ -136,7 +136,7 @@ impl Logins {
             asked = asked.add_prompt(CoreAuthPrompt::SelectAccount);
         }
         let (url, state, nonce) = asked.set_pkce_challenge(challenge).url();
-        let mut begun = self.begun.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut begun = self.begun.lock();
         begun.retain(|_, login| login.begun.elapsed() < LOGIN_WITHIN);
         if begun.len() >= LOGINS_MAX {
             return Err(LoginError::TooMany);
@@ -148,7 +148,7 @@ impl Logins {
 
     /// Removes a login and returns it, unless it is unknown or has expired.
     fn end(&self, state: &str) -> Option<Login> {
-        let mut begun = self.begun.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut begun = self.begun.lock();
         let login = begun.remove(state);
         login.filter(|login| login.begun.elapsed() < LOGIN_WITHIN)
     }

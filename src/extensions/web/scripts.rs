@@ -5,9 +5,10 @@
 //! A page gets the messages that its script names, in its own language.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_language::Language;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -45,7 +46,7 @@ pub(crate) struct Bundle {
 impl Script {
     pub(crate) fn bundle(self, language: Language) -> Arc<Bundle> {
         static BUNDLES: Mutex<BTreeMap<(Script, Language), Arc<Bundle>>> = Mutex::new(BTreeMap::new());
-        let mut bundles = BUNDLES.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut bundles = BUNDLES.lock();
         let bundle = bundles.entry((self, language)).or_insert_with(|| {
             let messages = language.script_messages(self.code().split(['"', '\'']));
             let text = format!("const MESSAGES={messages};{}", self.code());

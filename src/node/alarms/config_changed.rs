@@ -1,9 +1,10 @@
 //! The alarm about a configuration file that differs from the settings with which the node runs.
 
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::SystemTime;
+use std::sync::Arc;
 
 use aegis_answers::RemedyCommand;
+use aegis_locks::Mutex;
 use aegis_answers::node::Alarm;
 use aegis_config::Config;
 
@@ -28,7 +29,7 @@ impl ConfigChanges {
         // A pipe, or a file that was removed after the start, has no settings that wait.
         let found = file.metadata().ok().filter(|found| found.is_file())?;
         let time_and_length = Some((found.modified().ok()?, found.len()));
-        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.last.lock();
         if last.time_and_length != time_and_length {
             let Ok(written) = Config::load(file) else {
                 return Some(unusable());

@@ -10,10 +10,11 @@ mod signing;
 mod snapshots;
 mod undecrypted;
 
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_answers::RemedyCommand;
+use aegis_locks::Mutex;
 use aegis_answers::node::Alarm;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
@@ -136,7 +137,6 @@ impl NodeAlarms {
         alarms.extend(self.of_files.get());
         self.raised
             .lock()
-            .unwrap_or_else(PoisonError::into_inner)
             .date(&mut alarms, clock.map_or(0, |error| error.ahead_ms));
         alarms
     }

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_api::metrics as catalogue;
+use aegis_locks::Mutex;
 use aegis_raft::{Clock as _, SystemClock};
 use aegis_storage::{StoreView, tables_digest};
 use anyhow::Result;
@@ -41,13 +42,9 @@ pub(super) struct HashQueue {
 }
 
 impl HashQueue {
-    fn views(&self) -> MutexGuard<'_, BTreeMap<u64, StoreView>> {
-        self.views.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns false if the queue is full.
     pub(super) fn add(&self, index: u64, view: StoreView) -> bool {
-        let mut views = self.views();
+        let mut views = self.views.lock();
         if views.len() < WAITING_MAX {
             views.insert(index, view);
             self.added.notify_one();
@@ -55,29 +52,25 @@ impl HashQueue {
         views.contains_key(&index)
     }
 
-    fn awaited(&self) -> MutexGuard<'_, Option<Instant>> {
-        self.awaited.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Suspends the pauses, also for the views before the one that a node waits for.
     pub(super) fn hurry(&self, now: Instant) {
-        *self.awaited() = Some(now);
+        *self.awaited.lock() = Some(now);
     }
 
     /// Returns the pause after a piece of the tables that took this long.
     fn pause(&self, took: Duration, now: Instant) -> Duration {
-        match *self.awaited() {
+        match *self.awaited.lock() {
             Some(asked) if now.duration_since(asked) < AWAITED_FOR => Duration::ZERO,
             _ => (took * PAUSE_FACTOR).min(PAUSE_MAX),
         }
     }
 
     pub(super) fn is_busy(&self) -> bool {
-        !self.views().is_empty()
+        !self.views.lock().is_empty()
     }
 
     pub(super) fn contains(&self, index: u64) -> bool {
-        self.views().contains_key(&index)
+        self.views.lock().contains_key(&index)
     }
 }
 
@@ -85,7 +78,7 @@ impl Comparisons {
     /// Hashes views until `stop` is cancelled.
     pub(crate) async fn hash(self: Arc<Self>, stop: CancellationToken) {
         while !stop.is_cancelled() {
-            let first = self.queue.views().first_key_value().map(|(index, view)| (*index, view.clone()));
+            let first = self.queue.views.lock().first_key_value().map(|(index, view)| (*index, view.clone()));
             let Some((index, view)) = first else {
                 stop.run_until_cancelled(self.queue.added.notified()).await;
                 continue;
@@ -96,10 +89,10 @@ impl Comparisons {
             if let Some(error) = &failure {
                 tracing::error!(target: targets::COMPARISON_HASHING, index, error, "cannot hash the tables");
             }
-            self.findings().hashed(failure);
-            self.queue.views().remove(&index);
+            self.findings.lock().hashed(failure);
+            self.queue.views.lock().remove(&index);
         }
-        self.queue.views().clear();
+        self.queue.views.lock().clear();
     }
 
     fn hash_view(&self, index: u64, view: &StoreView, stop: &CancellationToken) -> Result<()> {

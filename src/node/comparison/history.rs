@@ -49,7 +49,7 @@ impl Comparisons {
         if self.record.borrow().history.is_contradicted {
             return Some(Fork::Quorum);
         }
-        let of_tables = self.findings().lacks_anchor.then_some(Fork::Tables);
+        let of_tables = self.findings.lock().lacks_anchor.then_some(Fork::Tables);
         of_tables.or_else(|| raft.forked_leader().map(Fork::Leader))
     }
 

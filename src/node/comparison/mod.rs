@@ -27,9 +27,10 @@ mod snapshots;
 mod survey;
 
 use std::sync::atomic::AtomicU64;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use aegis_answers::node::Alarm;
+use aegis_locks::Mutex;
 use aegis_committee::{Leader, SigningGate};
 use aegis_crypto::Digest;
 use aegis_crypto::claims::TablesClaims;
@@ -104,21 +105,17 @@ impl Comparisons {
     }
 
     pub(crate) fn alarms(&self) -> Vec<Alarm> {
-        self.findings().alarms()
+        self.findings.lock().alarms()
     }
 
     /// Returns true if f + 1 seats have other tables than this leader has, or has sent.
     pub(crate) fn has_wrong_tables(&self, leader: Leader) -> bool {
-        self.findings().has_wrong_tables(leader)
-    }
-
-    fn findings(&self) -> MutexGuard<'_, Findings> {
-        self.findings.lock().unwrap_or_else(PoisonError::into_inner)
+        self.findings.lock().has_wrong_tables(leader)
     }
 
     /// Changes the record on disk, and then lets the change take effect. Blocks.
     fn update(&self, change: impl FnOnce(&mut TrustRecord)) -> Result<()> {
-        let _saving = self.saving.lock().unwrap_or_else(PoisonError::into_inner);
+        let _saving = self.saving.lock();
         let mut record = self.record.borrow().clone();
         let signed_from = record.signs_from();
         change(&mut record);

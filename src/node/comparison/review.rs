@@ -119,14 +119,14 @@ impl Reviewer {
         let anchor = record.history.anchor.filter(|_| record.doubt.is_some());
         let lacks_anchor = anchor.map(|anchor| anchor.is_in(&view)).transpose()? == Some(false);
         drop(view);
-        comparisons.findings().lacks_anchor = lacks_anchor;
+        comparisons.findings.lock().lacks_anchor = lacks_anchor;
         // No confirmation can make up for the missing entries. Only other tables can.
         if lacks_anchor {
             return Ok(NextStep::Rest);
         }
         let newest = record.newest().filter(|_| own.compares);
         if record.doubt.is_none() {
-            comparisons.findings().silence = None;
+            comparisons.findings.lock().silence = None;
             if newest.is_none() {
                 return Ok(NextStep::Rest);
             }
@@ -149,7 +149,7 @@ impl Reviewer {
                 let is_right = record.is_trusted()
                     && confirmations.as_ref().is_some_and(|(_, it)| it.is_confirmed_with_own_seat());
                 let own_id = self.raft.id().get();
-                let differs = comparisons.findings().compared(&comparison, own_id, is_right);
+                let differs = comparisons.findings.lock().compared(&comparison, own_id, is_right);
                 let has = |state| comparison.nodes.iter().any(|node| node.state == state);
                 // The leader can have its digest before its followers learn that the entry is committed.
                 let is_fresh = newest.is_some_and(|it| self.age_of(it) < LATER);
@@ -217,7 +217,7 @@ impl Reviewer {
         } else {
             Silence::Unconfirmed
         };
-        self.comparisons.findings().silence = self.comparisons.validators.key().map(|_| silence);
+        self.comparisons.findings.lock().silence = self.comparisons.validators.key().map(|_| silence);
         let is_waiting = is_pending || self.comparisons.queue.is_busy();
         Ok(match silence {
             Silence::Contradicted => NextStep::ReviewAfter(LATER),

@@ -54,7 +54,7 @@ impl SnapshotGuard for SnapshotCheck {
                     "skipped a comparison of the tables, because too many are waiting"
                 )
             }
-            Err(error) => self.0.findings().hashed(Some(error.to_string())),
+            Err(error) => self.0.findings.lock().hashed(Some(error.to_string())),
         }
     }
 
@@ -83,7 +83,7 @@ impl Comparisons {
         let (verdict, founded) = self.verdict(&snapshot).await?;
         let index = snapshot.info.header.applied.index;
         let leader = Leader { node: snapshot.leader.get(), term: snapshot.term };
-        self.findings().checked_snapshot(leader, verdict);
+        self.findings.lock().checked_snapshot(leader, verdict);
         if let SnapshotVerdict::Forged | SnapshotVerdict::Refuse = verdict {
             let node = leader.node;
             tracing::warn!(

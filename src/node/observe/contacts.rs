@@ -3,10 +3,10 @@
 //! Every node asks every other one, so this knowledge does not depend on who leads.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_answers::cluster::Absence;
+use aegis_locks::Mutex;
 use aegis_peers::NodeId;
 use jiff::{SignedDuration, Timestamp};
 
@@ -25,14 +25,14 @@ pub(crate) struct Contacts(Mutex<BTreeMap<NodeId, Contact>>);
 impl Contacts {
     /// Returns `None` if the member was not asked yet.
     pub(crate) fn get(&self, node: NodeId) -> Option<Contact> {
-        let contacts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let contacts = self.0.lock();
         contacts.get(&node).cloned()
     }
 
     /// Records how long a member took to answer; `None` if it did not.
     pub(crate) fn record(&self, node: NodeId, round_trip: Option<Duration>) {
         let now = Timestamp::now();
-        let mut contacts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut contacts = self.0.lock();
         let contact = contacts.entry(node).or_insert_with(|| Contact::new(now));
         contact.record(round_trip, now);
         gauges::round_trip(node, contact.round_trip());

@@ -1,11 +1,12 @@
 //! Buffers log lines, and writes them out on a thread. No other thread touches the output, which may hang.
 
 use std::io::{self, Write};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::Duration;
+use std::sync::Arc;
 
 use tracing_subscriber::fmt::MakeWriter;
+use aegis_locks::{Condvar, Mutex};
 
 use super::targets;
 
@@ -52,31 +53,27 @@ impl Lines {
     }
 
     pub(super) fn write_to(&self, output: LogOutput) {
-        self.0.buffer().next_output = Some(output);
+        self.0.buffer.lock().next_output = Some(output);
     }
 
     /// Drops all later lines.
     pub(super) fn close(&self) {
-        self.0.buffer().is_closed = true;
+        self.0.buffer.lock().is_closed = true;
     }
 
     pub(super) fn is_closed(&self) -> bool {
-        self.0.buffer().is_closed
+        self.0.buffer.lock().is_closed
     }
 
     /// Waits until the lines so far are written, but no longer than `limit`.
     pub(super) fn flush(&self, limit: Duration) {
-        let buffer = self.0.buffer();
+        let buffer = self.0.buffer.lock();
         let added = buffer.added;
-        drop(self.0.written.wait_timeout_while(buffer, limit, |buffer| buffer.written < added));
+        drop(self.0.written.wait_while(buffer, Some(limit), |buffer| buffer.written < added));
     }
 }
 
 impl SharedLines {
-    fn buffer(&self) -> MutexGuard<'_, Buffer> {
-        self.buffer.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn run(&self, mut output: LogOutput) {
         let mut batch = Vec::new();
         loop {
@@ -84,7 +81,7 @@ impl SharedLines {
                 output = next;
             }
             let is_written = output.write_all(&batch).and_then(|()| output.flush()).is_ok();
-            let mut buffer = self.buffer();
+            let mut buffer = self.buffer.lock();
             buffer.written += batch.len();
             let mut lost = 0;
             if is_written {
@@ -107,16 +104,14 @@ impl SharedLines {
 
     /// Waits for lines, and moves them to `batch`. Returns their output, if it has changed.
     fn take(&self, batch: &mut Vec<u8>) -> Option<LogOutput> {
-        let buffer = self.arrived.wait_while(self.buffer(), |buffer| buffer.lines.is_empty());
-        let buffer = buffer.unwrap_or_else(PoisonError::into_inner);
-        let filled = self.arrived.wait_timeout_while(buffer, WRITE_DELAY, |buffer| buffer.lines.len() < WRITE_BYTES);
-        let (mut buffer, _) = filled.unwrap_or_else(PoisonError::into_inner);
+        let buffer = self.arrived.wait_while(self.buffer.lock(), None, |buffer| buffer.lines.is_empty());
+        let mut buffer = self.arrived.wait_while(buffer, Some(WRITE_DELAY), |buffer| buffer.lines.len() < WRITE_BYTES);
         std::mem::swap(batch, &mut buffer.lines);
         buffer.next_output.take()
     }
 
     fn add(&self, line: &[u8]) {
-        let mut buffer = self.buffer();
+        let mut buffer = self.buffer.lock();
         let before = buffer.lines.len();
         let after = before + line.len();
         if after > BUFFER_BYTES_MAX || buffer.is_closed {
@@ -184,7 +179,7 @@ mod tests {
         let (output, written) = output(0);
         let lines = Lines::spawn(output).unwrap();
         lines.0.add(line);
-        while !lines.0.buffer().lines.is_empty() {
+        while !lines.0.buffer.lock().lines.is_empty() {
             thread::yield_now();
         }
         (lines, written)
@@ -207,10 +202,10 @@ mod tests {
             lines.0.add(&line);
         }
         lines.flush(Duration::from_millis(1));
-        assert_eq!(lines.0.buffer().dropped, 2);
+        assert_eq!(lines.0.buffer.lock().dropped, 2);
         drop(written);
         lines.flush(LONG);
-        assert_eq!(lines.0.buffer().dropped, 2 + 5, "lines that could not be written were not counted");
+        assert_eq!(lines.0.buffer.lock().dropped, 2 + 5, "lines that could not be written were not counted");
     }
 
     #[test]

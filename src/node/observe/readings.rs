@@ -1,9 +1,10 @@
 //! Collects what all members report about their health, over the connections between nodes.
 
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_answers::cluster::{NodeNumber, NodeSettings};
+use aegis_locks::Mutex;
 use aegis_answers::node::{Alarm, ClusterReadings, NodeReading};
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
@@ -140,7 +141,7 @@ impl ReadingCollector {
     }
 
     pub(crate) fn collect(&self) -> Collection {
-        let mut newest = self.newest.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut newest = self.newest.lock();
         newest.take_if(|(began, _)| began.elapsed() > SHARED_FOR);
         let (_, collection) = newest.get_or_insert_with(|| (Instant::now(), self.ask_all()));
         collection.clone()

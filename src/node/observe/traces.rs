@@ -11,10 +11,11 @@
 use std::collections::HashMap;
 use std::env;
 use std::ops::Range;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_fetch::client_of_others;
 use aegis_ledger::Command;
 use anyhow::{Context as _, Result};
@@ -145,10 +146,6 @@ impl Traces {
         Ok(Some(Arc::new(Self { tracer: provider.tracer("aegis"), provider, open: Mutex::default() })))
     }
 
-    fn open(&self) -> MutexGuard<'_, OpenSpans> {
-        self.open.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Reports a span that has ended.
     fn report(&self, name: &'static str, open_span: OpenSpan, end: SystemTime, attribute: KeyValue) {
         let span = self
@@ -166,13 +163,13 @@ impl Traces {
         let trace = Context::current();
         if trace.span().span_context().is_sampled() {
             let (entry, open_span) = (Digest::of(entry), OpenSpan::new(trace, SystemTime::now()));
-            put(&mut self.open().writes, entry, open_span);
+            put(&mut self.open.lock().writes, entry, open_span);
         }
     }
 
     /// Records that a validator of this node has reached a phase of certifying a closing.
     pub(crate) fn reached(&self, closing: u64, phase: &'static str) {
-        if let Some(open_span) = self.open().closings.get_mut(&closing) {
+        if let Some(open_span) = self.open.lock().closings.get_mut(&closing) {
             let event = Event::new(phase, SystemTime::now(), Vec::new(), 0);
             open_span.events.push(event);
         }
@@ -209,9 +206,9 @@ impl BatchSpans {
         }
         // Computing the digest takes most of the time of this function. So do it only if a traced write is waiting, and
         // without holding the lock.
-        let is_any_awaited = !self.traces.open().writes.is_empty();
+        let is_any_awaited = !self.traces.open.lock().writes.is_empty();
         let entry = is_any_awaited.then(|| Digest::of(entry));
-        let replicated = entry.and_then(|entry| self.traces.open().writes.remove(&entry));
+        let replicated = entry.and_then(|entry| self.traces.open.lock().writes.remove(&entry));
         self.current = replicated.map(|open_span| {
             let now = SystemTime::now();
             let next = OpenSpan::new(open_span.trace.clone(), now);
@@ -236,13 +233,13 @@ impl BatchSpans {
         for (open_span, index, closings) in self.applied.drain(..) {
             for closing in closings {
                 let open_span = OpenSpan::new(open_span.trace.clone(), now);
-                put(&mut self.traces.open().closings, closing, open_span);
+                put(&mut self.traces.open.lock().closings, closing, open_span);
             }
             let attribute = KeyValue::new("aegis.index", number(index));
             self.traces.report("apply", open_span, now, attribute);
         }
         for closing in self.certified.drain(..) {
-            let open_span = self.traces.open().closings.remove(&closing);
+            let open_span = self.traces.open.lock().closings.remove(&closing);
             if let Some(open_span) = open_span {
                 let attribute = KeyValue::new("aegis.closing", number(closing));
                 self.traces.report("certify", open_span, now, attribute);

@@ -11,10 +11,11 @@
 //! ```
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
+use std::sync::Arc;
 
 use h2::SendStream;
+use aegis_locks::Mutex;
 use h2::client::{ResponseFuture, SendRequest};
 use http::Request;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
@@ -175,19 +176,16 @@ impl LoggedFailures {
     /// Returns true if a failure must be logged as a warning: no connection to the peer has failed in the same way
     /// since it was last open.
     fn is_new(&self, lane: Lane, kind: FailureKind) -> bool {
-        let mut failures = self.lock();
+        let mut failures = self.0.lock();
         let is_known = failures.values().any(|logged| *logged == kind);
         failures.insert(lane, kind);
         !is_known
     }
 
     fn forget(&self, lane: Lane) {
-        self.lock().remove(&lane);
+        self.0.lock().remove(&lane);
     }
 
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<Lane, FailureKind>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 /// The task that keeps a connection open.

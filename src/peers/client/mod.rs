@@ -8,10 +8,11 @@ mod exchange;
 mod link;
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use bytes::Bytes;
+use aegis_locks::RwLock;
 use futures::{Stream, StreamExt as _};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
@@ -107,7 +108,7 @@ impl Peers {
     /// Sets the address of `node`, and connects to it. If the address has changed, this node tries the new address at
     /// once, and requests in progress at the old address fail.
     pub fn set_address(&self, node: NodeId, address: PeerAddress) {
-        let mut peers = self.pool.write();
+        let mut peers = self.pool.peers.write();
         match peers.get(&node) {
             Some(entry) if entry.address.borrow().address == address => {}
             Some(entry) => drop(entry.address.send_replace(Destination::new(address))),
@@ -119,7 +120,7 @@ impl Peers {
 
     /// Closes the connections to `node` and forgets it. Requests in progress fail.
     pub fn remove(&self, node: NodeId) {
-        let removed = self.pool.write().remove(&node);
+        let removed = self.pool.peers.write().remove(&node);
         // Dropping the entry stops tasks, so this must happen after the lock is released.
         drop(removed);
     }
@@ -131,7 +132,7 @@ impl Peers {
 
     /// The peers that have an address.
     pub fn nodes(&self) -> Vec<NodeId> {
-        self.pool.read().keys().copied().collect()
+        self.pool.peers.read().keys().copied().collect()
     }
 
     /// Sends `body` to `method` on the node `to`, and waits for the answer. The call may take a round trip and `timeout`,
@@ -175,7 +176,7 @@ impl Peers {
 
     /// Returns the state of the connections to `node`, or `None` if the node has no address.
     pub fn status(&self, node: NodeId) -> Option<PeerStatus> {
-        let peers = self.pool.read();
+        let peers = self.pool.peers.read();
         let entry = peers.get(&node)?;
         Some(PeerStatus {
             address: entry.address.borrow().address.clone(),
@@ -197,7 +198,7 @@ impl Peers {
     /// Returns true if the process of `node` seems to have ended: it is connected in neither direction, and its
     /// addresses refuse a new connection now. A machine that does not answer `within` this time is not down.
     pub async fn is_down(&self, node: NodeId, within: Duration) -> bool {
-        let destinations = match self.pool.read().get(&node) {
+        let destinations = match self.pool.peers.read().get(&node) {
             Some(entry) if !entry.control.link.status().connected && !self.pool.endpoint.inbound.contains(node) => {
                 let first = entry.address.borrow().clone();
                 [entry.second_address.clone().filter(|second| second.address != first.address), Some(first)]
@@ -223,7 +224,7 @@ impl Peers {
     }
 
     fn exchange(&self, node: NodeId, method: PeerMethod, timeout: Duration) -> Result<Exchange, PeerError> {
-        let link = match self.pool.read().get(&node) {
+        let link = match self.pool.peers.read().get(&node) {
             Some(entry) => Arc::clone(entry.link(method.lane())),
             None => return Err(PeerError::UnknownPeer { node }),
         };
@@ -263,15 +264,7 @@ impl Pool {
         PeerConnections { control: keep(Lane::Control), bulk: keep(Lane::Bulk), address, second_address }
     }
 
-    // No code panics while it changes the map, so the map is usable even if the lock is poisoned.
 
-    fn read(&self) -> RwLockReadGuard<'_, BTreeMap<NodeId, PeerConnections>> {
-        self.peers.read().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn write(&self) -> RwLockWriteGuard<'_, BTreeMap<NodeId, PeerConnections>> {
-        self.peers.write().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 /// The state of the connections to a peer.

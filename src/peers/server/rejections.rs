@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
-use std::sync::Mutex;
 
 use tracing::{debug, warn};
+use aegis_locks::Mutex;
 
-use super::table::lock;
 use crate::{FailureKind, NodeId};
 
 /// The maximum number of remembered sources. Above this number, all sources are forgotten, so unknown addresses cannot
@@ -47,11 +46,11 @@ impl Rejections {
 
     /// Forgets a peer that was accepted, so its next rejection is logged as a warning.
     pub(super) fn forget(&self, node: NodeId) {
-        lock(&self.logged).remove(&RejectionSource::Node(node));
+        self.logged.lock().remove(&RejectionSource::Node(node));
     }
 
     fn is_new(&self, source: RejectionSource, kind: FailureKind) -> bool {
-        let mut logged = lock(&self.logged);
+        let mut logged = self.logged.lock();
         if logged.len() >= SOURCES_MAX && !logged.contains_key(&source) {
             logged.clear();
         }
@@ -81,7 +80,7 @@ mod tests {
         for number in 0..u32::try_from(SOURCES_MAX).unwrap() * 3 {
             let source = RejectionSource::Address(IpAddr::V4(number.into()));
             assert!(rejections.is_new(source, FailureKind::Handshake));
-            assert!(lock(&rejections.logged).len() <= SOURCES_MAX);
+            assert!(rejections.logged.lock().len() <= SOURCES_MAX);
         }
     }
 }

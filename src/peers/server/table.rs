@@ -1,9 +1,10 @@
 //! The requests in progress of each peer, and their limits.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use aegis_locks::Mutex;
 use tokio_util::sync::CancellationToken;
 
 use crate::limits::server_share;
@@ -38,7 +39,7 @@ impl PeerTable {
     }
 
     pub(super) fn peer(&self, node: NodeId) -> Arc<PeerEntry> {
-        let mut peers = lock(&self.peers);
+        let mut peers = self.peers.lock();
         let entry = peers.entry(node);
         Arc::clone(entry.or_insert_with(|| Arc::new(PeerEntry::new(self.limits))))
     }
@@ -52,7 +53,7 @@ impl PeerEntry {
     /// Adds a connection. If the peer then has too many, its oldest connection is closed.
     pub(super) fn enter(self: &Arc<Self>) -> ConnectionSlot {
         let superseded = CancellationToken::new();
-        let mut connections = lock(&self.connections);
+        let mut connections = self.connections.lock();
         connections.push_back(superseded.clone());
         if connections.len() > self.limits.connections_per_peer_max
             && let Some(oldest) = connections.pop_front()
@@ -114,7 +115,7 @@ impl Drop for ConnectionSlot {
         // Cancelling has no other effect here, because nobody waits for the token any more. A cancelled token also
         // marks the connection in the list as closed.
         self.superseded.cancel();
-        lock(&self.peer.connections).retain(|place| !place.is_cancelled());
+        self.peer.connections.lock().retain(|place| !place.is_cancelled());
     }
 }
 
@@ -126,10 +127,6 @@ fn overloaded(bound: &str, limit: u32) -> PeerRefusal {
     PeerRefusal::new(RefusalCode::Overloaded, format_args!("the limit {bound} of {limit} is reached"))
 }
 
-/// Locks a mutex. No code panics while it changes the data, so they are usable even if the lock is poisoned.
-pub(super) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
-}
 
 #[cfg(test)]
 mod tests {

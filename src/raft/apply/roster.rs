@@ -9,9 +9,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, RwLock};
+use std::sync::Arc;
 
 use aegis_peers::{Membership, NodeId, PinError, StoreId};
+use aegis_locks::{Mutex, RwLock};
 use aegis_storage::Store;
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -60,7 +61,7 @@ impl Roster {
 
     /// Updates the members after entries were applied.
     pub(crate) fn applied(&self, state: &AppliedState) {
-        let mut known = self.known.write().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.known.write();
         known.members = state.membership.membership().nodes().map(|(id, _)| *id).collect();
         known.learners = state.membership.membership().non_write_voter_ids().collect();
         known.used.clone_from(&state.used);
@@ -68,40 +69,36 @@ impl Roster {
 
     /// Records which node leads.
     pub(crate) fn set_leader(&self, leader: Option<RawId>) {
-        self.known.write().unwrap_or_else(PoisonError::into_inner).leader = leader;
+        self.known.write().leader = leader;
     }
 
     /// Returns true if `node` is a member or was a member before.
     pub(crate) fn is_used(&self, node: RawId) -> bool {
-        self.known.read().unwrap_or_else(PoisonError::into_inner).used.contains(&node)
+        self.known.read().used.contains(&node)
     }
 
     pub(crate) fn is_learner(&self, node: RawId) -> bool {
-        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        let known = self.known.read();
         known.learners.contains(&node)
     }
 
     /// Before the first entry is applied, a node knows only the founding voters.
     pub(crate) fn is_voter(&self, node: RawId) -> bool {
-        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        let known = self.known.read();
         known.members.is_empty() || (known.members.contains(&node) && !known.learners.contains(&node))
     }
 
     pub(crate) fn has_majority(&self, counts: impl Fn(RawId) -> bool) -> bool {
         let voters = {
-            let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+            let known = self.known.read();
             &known.members - &known.learners
         };
         2 * voters.iter().filter(|id| counts(**id)).count() > voters.len()
     }
 
     pub(crate) fn removed_members(&self) -> Vec<RawId> {
-        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        let known = self.known.read();
         known.used.difference(&known.members).copied().collect()
-    }
-
-    fn pins(&self) -> MutexGuard<'_, BTreeMap<RawId, StoreId>> {
-        self.pins.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     async fn pin(&self, node: NodeId, presented: StoreId) -> Result<(), PinError> {
@@ -109,7 +106,7 @@ impl Roster {
         // binding on disk and in memory.
         let _pinning = self.pinning.lock().await;
         let unavailable = |source: Box<dyn std::error::Error + Send + Sync>| PinError::Unavailable { node, source };
-        match self.pins().get(&node.get()) {
+        match self.pins.lock().get(&node.get()) {
             Some(pinned) if *pinned == presented => return Ok(()),
             Some(&pinned) => {
                 return Err(PinError::Mismatch { node, pinned, presented });
@@ -123,14 +120,14 @@ impl Roster {
         });
         self.store.save_pin(node.get(), presented.0, done).map_err(|error| unavailable(error.into()))?;
         saved.await.map_err(|error| unavailable(error.into()))?.map_err(|error| unavailable(error.into()))?;
-        self.pins().insert(node.get(), presented);
+        self.pins.lock().insert(node.get(), presented);
         Ok(())
     }
 }
 
 impl Membership for Roster {
     fn admits(&self, node: NodeId) -> bool {
-        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        let known = self.known.read();
         let node = node.get();
         let was_removed = known.used.contains(&node) && !known.members.contains(&node);
         // A removed leader is accepted until its removal is committed and it has transferred leadership.

@@ -6,10 +6,11 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use tokio::time::Instant;
+use aegis_locks::Mutex;
 
 use crate::clock::Clock;
 use crate::settings::millis;
@@ -88,14 +89,14 @@ impl ClockOffsets {
     /// Records that a peer refused an append of this term because of a timestamp.
     pub(crate) fn record_refusal(&self, from: RawId, term: u64, stamp_ms: u64) {
         let at = Instant::now();
-        let mut refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut refused = self.refused.lock();
         refused.insert(from, RefusedStamp { term, stamp_ms, at });
     }
 
     /// If `peer` refuses a timestamp in this term, returns how far it is ahead of this node's clock. A large result
     /// means that a clock was wrong when it set the timestamp, and was corrected since then.
     pub(crate) fn refused_by(&self, peer: RawId, term: u64) -> Option<Duration> {
-        let refused = self.refused.lock().unwrap_or_else(PoisonError::into_inner);
+        let refused = self.refused.lock();
         let is_current = |it: &&RefusedStamp| it.term == term && it.at.elapsed() < REFUSAL_LIFETIME;
         let stamp_ms = refused.get(&peer).filter(is_current)?.stamp_ms;
         Some(Duration::from_millis(stamp_ms.saturating_sub(self.clock.now_ms())))
@@ -107,12 +108,12 @@ impl ClockOffsets {
         let signed = |ms| i64::try_from(ms).unwrap_or(i64::MAX);
         let offset_ms = signed(clock_ms).saturating_sub(signed(self.clock.now_ms()));
         let at = Instant::now();
-        let mut peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut peers = self.peers.lock();
         peers.insert(from, PeerClock { clock_ms, offset_ms, at });
     }
 
     fn clock_of(&self, peer: RawId) -> Option<PeerClock> {
-        let peers = self.peers.lock().unwrap_or_else(PoisonError::into_inner);
+        let peers = self.peers.lock();
         let clock = peers.get(&peer).copied();
         clock.filter(|clock| clock.at.elapsed() < OFFSET_LIFETIME)
     }

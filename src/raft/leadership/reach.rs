@@ -5,10 +5,11 @@
 //! these calls stay away, the leader asks the other voters whom they reach.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_peers::{NodeId, PeerRefusal, Peers};
+use aegis_locks::Mutex;
 use bytes::Bytes;
 use futures::future::join_all;
 use tokio::sync::watch;
@@ -36,7 +37,7 @@ impl LeaderReach {
     }
 
     pub(crate) fn record_call(&self, from: NodeId) {
-        let mut calls = self.calls.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut calls = self.calls.lock();
         calls.insert(from.get(), Instant::now());
     }
 
@@ -59,7 +60,7 @@ impl LeaderReach {
     }
 
     fn was_called_by(&self, voters: &[RawId]) -> bool {
-        let calls = self.calls.lock().unwrap_or_else(PoisonError::into_inner);
+        let calls = self.calls.lock();
         let mut last_calls = voters.iter().filter_map(|voter| calls.get(voter));
         last_calls.any(|at| at.elapsed() < UNCALLED_AFTER)
     }

@@ -4,10 +4,11 @@
 //! sends no heartbeats. It would start an election before a target with a slow disk has won, so its elections pause.
 
 use std::cmp::Reverse;
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_peers::{NodeId, Peers};
+use aegis_locks::Mutex;
 use openraft::errors::Fatal;
 use openraft::raft::VoteRequest;
 use tokio::time::Instant;
@@ -145,7 +146,7 @@ impl Succession {
 
     pub(crate) async fn transfer(&self, term: u64, to: RawId) -> Result<(), Fatal<Types>> {
         if self.transfer_age(term).is_none() {
-            let mut begun = self.begun.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut begun = self.begun.lock();
             *begun = Some((term, Instant::now()));
         }
         self.election_pause.begin(self.transfer_timeout());
@@ -154,14 +155,14 @@ impl Succession {
 
     /// Returns the time since this node has begun a transfer in this term.
     pub(crate) fn transfer_age(&self, term: u64) -> Option<Duration> {
-        let begun = *self.begun.lock().unwrap_or_else(PoisonError::into_inner);
+        let begun = *self.begun.lock();
         begun.and_then(|(then, at)| (then == term).then(|| at.elapsed()))
     }
 
     /// Stops leading, and enters the term after `term`. Nothing happens if this node has left `term` already. The node
     /// can be elected again.
     pub(crate) async fn resign(&self, term: u64) -> Result<(), Fatal<Types>> {
-        *self.resigned_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        *self.resigned_at.lock() = Some(Instant::now());
         let next = term.saturating_add(1);
         let mut request = VoteRequest::new(RaftVote::new(next, NOBODY), Some(log_id(next, 0)));
         // Without this, the leader's own lease would refuse the vote.
@@ -173,7 +174,7 @@ impl Succession {
     }
 
     pub(crate) fn has_just_resigned(&self) -> bool {
-        let resigned_at = *self.resigned_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let resigned_at = *self.resigned_at.lock();
         resigned_at.is_some_and(|at| at.elapsed() < self.settings.election_timeout_max * RECENT_TIMEOUTS)
     }
 

@@ -5,9 +5,9 @@
 //! acknowledged, since a follower also reports tables as installed that it has not synced yet.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use tokio::sync::Notify;
+use aegis_locks::Mutex;
 
 use crate::types::RawId;
 use crate::wire::AppendResult;
@@ -52,13 +52,9 @@ impl Followers {
 }
 
 impl Acknowledgements {
-    fn followers(&self) -> MutexGuard<'_, Followers> {
-        self.followers.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Records a follower's answer to an append of this term.
     pub(crate) fn record(&self, follower: RawId, term: u64, result: AppendResult) {
-        if self.followers().record(follower, term, result) {
+        if self.followers.lock().record(follower, term, result) {
             tracing::error!(
                 target: LOG_TARGET,
                 node = follower,
@@ -70,14 +66,14 @@ impl Acknowledgements {
 
     /// Reports a node that has learned it in another way.
     pub(crate) fn report(&self, node: RawId) {
-        self.followers().set_back.insert(node);
+        self.followers.lock().set_back.insert(node);
         self.found.notify_one();
     }
 
     /// Waits for the next node that was set back.
     pub(crate) async fn next_set_back(&self) -> RawId {
         loop {
-            if let Some(follower) = self.followers().set_back.pop_first() {
+            if let Some(follower) = self.followers.lock().set_back.pop_first() {
                 return follower;
             }
             self.found.notified().await;

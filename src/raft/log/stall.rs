@@ -3,8 +3,10 @@
 //! Such a disk reports no error, and the durations of its syncs are only known when they end.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
+
+use aegis_locks::Mutex;
 
 /// A write has stalled if it takes this many times as long as usual. RocksDB holds writes back for several syncs when it
 /// replaces its log file. With syncs of 500 ms, a leader must still hand over before the validators complain.
@@ -24,24 +26,20 @@ struct WriteTimes {
 }
 
 impl UnfinishedWrites {
-    fn times(&self) -> MutexGuard<'_, WriteTimes> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Counts a write as unfinished until the returned value is dropped.
     pub(crate) fn begin(&self) -> UnfinishedWrite {
-        self.times().began.push_back(Instant::now());
+        self.0.lock().began.push_back(Instant::now());
         UnfinishedWrite(self.clone())
     }
 
     /// Returns true if a write has waited for as long as would be a stall on a fast disk.
     pub(crate) fn is_held_up(&self) -> bool {
-        self.times().began.front().is_some_and(|began| began.elapsed() > STALL_MIN)
+        self.0.lock().began.front().is_some_and(|began| began.elapsed() > STALL_MIN)
     }
 
     /// Returns how long the oldest write has been waiting, if it has stalled.
     pub(crate) fn stall(&self) -> Option<Duration> {
-        let times = self.times();
+        let times = self.0.lock();
         let usual = times.last_durations.iter().min().copied().unwrap_or_default();
         let waited = times.began.front()?.elapsed();
         (waited > (usual * STALL_FACTOR).clamp(STALL_MIN, STALL_MAX)).then_some(waited)
@@ -52,7 +50,7 @@ pub(crate) struct UnfinishedWrite(UnfinishedWrites);
 
 impl Drop for UnfinishedWrite {
     fn drop(&mut self) {
-        let mut times = self.0.times();
+        let mut times = self.0.0.lock();
         if let Some(began) = times.began.pop_front() {
             times.last_durations.push_front(began.elapsed());
             times.last_durations.truncate(DURATIONS_KEPT);

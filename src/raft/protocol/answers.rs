@@ -1,8 +1,9 @@
 //! Checks the answers of followers before openraft sees them.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use openraft::raft::AppendEntriesRequest;
+use aegis_locks::Mutex;
 use tokio::time::Instant;
 
 use crate::admission::Admission;
@@ -73,7 +74,7 @@ impl LaterTerms {
     pub(super) fn believe(&self, node: RawId, own: RaftVote, reported: RaftVote) -> Result<RaftVote, FalseAnswer> {
         let mut term = reported.leader_id.term;
         if !self.roster.is_voter(node) || !self.admission.may_lead(node_id(node)) {
-            let mut last = self.bystanders.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut last = self.bystanders.lock();
             if last.is_some_and(|(at, turn)| at.elapsed().as_secs() < BYSTANDER_PAUSES_S[turn]) {
                 return Err(FalseAnswer { node });
             }

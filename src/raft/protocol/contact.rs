@@ -1,26 +1,23 @@
 //! Records when each leader last sent this node an append. Raft itself names a dead leader until the next one is elected.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_peers::NodeId;
+use aegis_locks::Mutex;
 use tokio::time::Instant;
 
 #[derive(Clone, Default)]
 pub(crate) struct LeaderContacts(Arc<Mutex<BTreeMap<NodeId, Instant>>>);
 
 impl LeaderContacts {
-    fn times(&self) -> MutexGuard<'_, BTreeMap<NodeId, Instant>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn record(&self, leader: NodeId) {
-        self.times().insert(leader, Instant::now());
+        self.0.lock().insert(leader, Instant::now());
     }
 
     pub(crate) fn was_heard_within(&self, leader: NodeId, time: Duration) -> bool {
-        let last = self.times().get(&leader).copied();
+        let last = self.0.lock().get(&leader).copied();
         last.is_some_and(|at| at.elapsed() <= time)
     }
 }

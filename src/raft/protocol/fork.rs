@@ -4,9 +4,10 @@
 //! takes every log id up to the commit index for the node's own, and would append the other history to this one.
 
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_ledger::query::Anchor;
 use aegis_peers::NodeId;
 use aegis_storage::{LogRecord, Store};
@@ -143,12 +144,8 @@ struct Fork {
 }
 
 impl ForkWatch {
-    fn fork(&self) -> MutexGuard<'_, Option<Fork>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn record(&self, leader: RaftVote, committed: u64) {
-        let before = self.fork().replace(Fork { leader, committed });
+        let before = self.0.lock().replace(Fork { leader, committed });
         if before.is_none_or(|before| before.leader != leader) {
             tracing::error!(
                 target: LOG_TARGET,
@@ -162,18 +159,18 @@ impl ForkWatch {
 
     /// Returns true if this leader was refused. Its heartbeats must be refused too, or the node would seem to follow it.
     pub(crate) fn refuses(&self, leader: &RaftVote) -> bool {
-        self.fork().is_some_and(|fork| fork.leader == *leader)
+        self.0.lock().is_some_and(|fork| fork.leader == *leader)
     }
 
     /// Records that this node's log is that of its leader up to an index.
     pub(crate) fn matched(&self, index: u64) {
-        if self.fork().take_if(|fork| index >= fork.committed).is_some() {
+        if self.0.lock().take_if(|fork| index >= fork.committed).is_some() {
             tracing::info!(target: LOG_TARGET, "this node follows a leader that continues its history");
         }
     }
 
     pub(crate) fn leader(&self) -> Option<NodeId> {
-        self.fork().map(|fork| node_id(fork.leader.leader_id.voted_for))
+        self.0.lock().map(|fork| node_id(fork.leader.leader_id.voted_for))
     }
 }
 

@@ -6,10 +6,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_crypto::SecretKey;
+use aegis_locks::Mutex;
 use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -148,10 +149,6 @@ impl Milestones {
         })
     }
 
-    fn state(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn past(&self) -> watch::Receiver<OwnPast> {
         self.past.subscribe()
     }
@@ -189,7 +186,7 @@ impl Milestones {
     /// Keeps or returns the milestone of another member.
     pub(crate) fn answer(&self, from: NodeId, body: &[u8]) -> Result<Bytes, PeerRefusal> {
         let MilestoneRequest::V1(given) = wire::decode(body).map_err(|error| error.to_refusal())?;
-        let state = &mut *self.state();
+        let state = &mut *self.state.lock();
         if let Some(given) = given {
             state.memory.of_members.insert(from.get(), given);
             state.save_at.get_or_insert_with(|| Instant::now() + SAVE_EVERY);
@@ -201,7 +198,7 @@ impl Milestones {
     fn seal(&self, progress: Progress) -> Milestone {
         let identity = self.store.identity();
         let context = wire::encode(&(identity.incarnation, identity.store_id, progress));
-        let key = SecretKey::from_seed(&self.state().memory.secret);
+        let key = SecretKey::from_seed(&self.state.lock().memory.secret);
         Milestone { progress, code: *key.derive("aegis/milestone/1", &context) }
     }
 
@@ -213,7 +210,7 @@ impl Milestones {
             return false;
         }
         tracing::error!(target: LOG_TARGET, keeper, "this node has lost writes: its data folder was set back");
-        let state = &mut *self.state();
+        let state = &mut *self.state.lock();
         let lost = state.memory.lost.get_or_insert_default();
         lost.add(&progress);
         lost.seats.extend(seat);
@@ -223,7 +220,7 @@ impl Milestones {
     }
 
     fn publish(&self) {
-        let past = self.state().memory.lost.clone().map_or(OwnPast::Intact, OwnPast::SetBack);
+        let past = self.state.lock().memory.lost.clone().map_or(OwnPast::Intact, OwnPast::SetBack);
         self.past.send_if_modified(|known| std::mem::replace(known, past.clone()) != past);
     }
 
@@ -232,7 +229,7 @@ impl Milestones {
         loop {
             sleep(TELL_EVERY).await;
             let memory = {
-                let state = &mut *self.state();
+                let state = &mut *self.state.lock();
                 state.save_at.take_if(|at| *at <= Instant::now()).map(|_| state.memory.clone())
             };
             let Some(memory) = memory else { continue };
@@ -242,7 +239,7 @@ impl Milestones {
                 Ok(()) => _ = saved_offset.send_replace(offset),
                 Err(error) => {
                     tracing::warn!(target: LOG_TARGET, %error, "cannot save the milestones; will retry");
-                    self.state().save_at = Some(Instant::now() + SAVE_EVERY);
+                    self.state.lock().save_at = Some(Instant::now() + SAVE_EVERY);
                 }
             }
         }
@@ -268,7 +265,7 @@ struct Keeper {
 
 impl MilestoneExchange {
     pub(crate) async fn run(self, stop: CancellationToken) {
-        let saved_offset = watch::Sender::new(self.milestones.state().memory.offset);
+        let saved_offset = watch::Sender::new(self.milestones.state.lock().memory.offset);
         tokio::select! {
             () = stop.cancelled() => {}
             () = self.milestones.save(&saved_offset) => {}
@@ -291,7 +288,7 @@ impl MilestoneExchange {
                     let Some((members, progress)) = self.progress(offset).await else { return };
                     keepers.retain(|member, _| members.contains(member));
                     // Until the finding is on disk, the members must keep its proof.
-                    let may_tell = offset == milestones.state().memory.offset;
+                    let may_tell = offset == milestones.state.lock().memory.offset;
                     for member in members.into_iter().filter(|member| *member != own) {
                         let keeper = keepers.entry(member).or_default();
                         if !keeper.is_busy && keeper.told.is_none_or(|told| may_tell && told < progress.counter) {
@@ -332,7 +329,7 @@ impl MilestoneExchange {
         });
         let (members, mut progress): (_, Progress) = read.await.ok()?;
         // The node may be set back again before it has caught up.
-        if let Some(mut lost) = self.milestones.state().memory.lost.clone() {
+        if let Some(mut lost) = self.milestones.state.lock().memory.lost.clone() {
             lost.add(&progress);
             (progress.term, progress.last) = (lost.term, lost.last);
         }

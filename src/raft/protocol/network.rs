@@ -7,10 +7,11 @@
 //! openraft's own timeouts are too short for a slow link or disk, and it accepts later answers.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_peers::{FrameStream, PeerError, Peers, RefusalCode};
+use aegis_locks::Mutex;
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::future::{BoxFuture, ready};
@@ -192,7 +193,7 @@ impl RaftClient {
         let is_learner = move || roster.is_learner(target);
         let input = commits::throttle_commits(input, self.network.urgent.subscribe(), is_learner);
         let frames = input.map(move |request| {
-            sent.lock().push_back(SentAppend::of(&request));
+            sent.0.lock().push_back(SentAppend::of(&request));
             wire::append_to_wire(&request)
         });
         let answers = self.open_stream(leader, previous, frames.boxed(), within).await?;
@@ -265,18 +266,12 @@ struct AppendSession<'s> {
 #[derive(Clone, Default)]
 struct UnansweredAppends(Arc<Mutex<VecDeque<SentAppend>>>);
 
-impl UnansweredAppends {
-    fn lock(&self) -> MutexGuard<'_, VecDeque<SentAppend>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 impl AppendSession<'_> {
     /// Returns the next answer, or an error if the follower does not answer an append in time. If all appends are
     /// answered, the stream may be idle for any time.
     async fn next(&mut self) -> Option<Result<AppendOutcome, RpcError>> {
         loop {
-            let is_waiting = !self.unanswered.lock().is_empty();
+            let is_waiting = !self.unanswered.0.lock().is_empty();
             match timeout(self.client.network.replication_timeout, self.answers.next()).await {
                 // Without an error, openraft would resume its last replication, even if a snapshot has replaced it.
                 Ok(None) if !self.has_answered => {
@@ -286,7 +281,7 @@ impl AppendSession<'_> {
                 Ok(None) => return None,
                 Ok(Some(Ok(answer))) => {
                     self.has_answered = true;
-                    let (node, sent) = (self.client.target, self.unanswered.lock().pop_front());
+                    let (node, sent) = (self.client.target, self.unanswered.0.lock().pop_front());
                     return Some(match sent {
                         Some(sent) => self.client.network.read_append_answer(node, sent, &answer),
                         None => Err(unreachable(&FalseAnswer { node })),

@@ -4,10 +4,11 @@
 //! them. Their silence is a reason to refuse only a learner, so a majority of the voters still needs nobody else.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
+use aegis_locks::Mutex;
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
@@ -251,7 +252,7 @@ impl Screening {
             if vote.partial_cmp(state.vote_ref()).is_none() {
                 return Ok(false);
             }
-            let mut claims = claims.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut claims = claims.lock();
             *claims = claims
                 .with(vote, &ids, own)
                 .ok_or_else(|| PeerRefusal::new(RefusalCode::Malformed, "the leader contradicts itself"))?;

@@ -1,9 +1,10 @@
 //! Lets readers that arrive together share one barrier. A barrier costs every node a message, and wakes another thread twice.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use tokio::sync::watch;
+use aegis_locks::Mutex;
 use tokio::task::yield_now;
 
 use super::BarrierError;
@@ -32,10 +33,6 @@ impl Drop for CountedReader<'_> {
 }
 
 impl GatheredReaders {
-    fn lock(&self) -> MutexGuard<'_, Option<ReaderGroup>> {
-        self.open.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Returns the result of a barrier that was first polled after this call. A lone reader waits for nobody.
     pub(super) async fn share<F>(self: &Arc<Self>, barrier: impl FnOnce() -> F) -> BarrierResult
     where
@@ -47,7 +44,7 @@ impl GatheredReaders {
             return barrier().await;
         }
         let mut group = {
-            let mut open = self.lock();
+            let mut open = self.open.lock();
             // The runtime of its first reader can have ended.
             open.take_if(|group| group.has_changed().is_err());
             let group = open.get_or_insert_with(|| {
@@ -72,7 +69,7 @@ impl GatheredReaders {
             let readers = result.receiver_count();
             (most, idle) = if readers > most { (readers, 0) } else { (most, idle + 1) };
         }
-        *self.lock() = None;
+        *self.open.lock() = None;
         result.send_replace(Some(barrier.await));
     }
 }

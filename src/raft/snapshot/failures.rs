@@ -1,9 +1,10 @@
 //! Remembers why snapshots do not reach a follower, for the node's status.
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_peers::NodeId;
+use aegis_locks::Mutex;
 
 /// A leader keeps trying, so it forgets a failure that has not come again for this long. The follower no longer needs a
 /// snapshot then.
@@ -58,34 +59,30 @@ struct LastFailures {
 pub(crate) struct TransferFailures(Arc<Mutex<LastFailures>>);
 
 impl TransferFailures {
-    fn last(&self) -> MutexGuard<'_, LastFailures> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn refused(&self, step: RefusedStep) {
-        self.last().refused = Some(step);
+        self.0.lock().refused = Some(step);
     }
 
     /// Ends a refusal at this stage. Earlier stages succeed again in each attempt, and must not hide it. A lack of space
     /// ends with any success, since each stage checks the space.
     pub(crate) fn passed(&self, stage: TransferStage) {
-        self.last().refused.take_if(|step| step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace);
+        self.0.lock().refused.take_if(|step| step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace);
     }
 
     /// Returns the last refusal, unless the node has got entries in another way since then.
     pub(crate) fn refusal(&self, applied: Option<u64>) -> Option<SnapshotRefusal> {
-        let last = self.last();
+        let last = self.0.lock();
         let step = last.refused.as_ref()?;
         (applied <= step.applied && applied < Some(step.index)).then(|| step.refusal.clone())
     }
 
     /// Records the outcome of writing a snapshot for a follower.
     pub(crate) fn wrote(&self, failure: Option<UnwrittenSnapshot>) {
-        self.last().unwritten = failure.map(|failure| (failure, Instant::now()));
+        self.0.lock().unwritten = failure.map(|failure| (failure, Instant::now()));
     }
 
     pub(crate) fn unwritten(&self) -> Option<UnwrittenSnapshot> {
-        let last = self.last();
+        let last = self.0.lock();
         let (failure, at) = last.unwritten.as_ref()?;
         (at.elapsed() < UNWRITTEN_REMEMBERED).then(|| failure.clone())
     }

@@ -1,9 +1,9 @@
 //! Notices that writes miss their deadline because a link is too narrow for them.
 
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_peers::Peers;
+use aegis_locks::Mutex;
 use tokio::time::Instant;
 
 const REMEMBERED_FOR: Duration = Duration::from_mins(10);
@@ -17,12 +17,12 @@ impl CongestedWrites {
         let links = peers.nodes().into_iter().filter_map(|node| peers.status(node));
         let times = links.flat_map(|it| [it.control.congested_at, it.bulk.congested_at]);
         if times.flatten().any(|at| at.elapsed() < waited / 2) {
-            *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+            *self.0.lock() = Some(Instant::now());
         }
     }
 
     pub(crate) fn is_recent(&self) -> bool {
-        let last = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let last = self.0.lock();
         last.is_some_and(|at| at.elapsed() < REMEMBERED_FOR)
     }
 }

@@ -1,8 +1,10 @@
 //! The tasks of a service, and whether the service is ready.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
+
+use aegis_locks::Mutex;
 
 use crate::task::WatchedTask;
 
@@ -41,7 +43,7 @@ impl ServiceHealth {
 
     fn list(&self, name: &str, is_essential: bool) -> WatchedTask {
         let new = || ListedTask { task: WatchedTask::default(), is_essential };
-        let mut tasks = self.lock();
+        let mut tasks = self.0.lock();
         tasks.entry(name.to_owned()).or_insert_with(new).task.clone()
     }
 
@@ -51,10 +53,7 @@ impl ServiceHealth {
             behind: listed.task.behind(),
             is_essential: listed.is_essential,
         };
-        self.lock().iter().map(read).collect()
+        self.0.lock().iter().map(read).collect()
     }
 
-    fn lock(&self) -> MutexGuard<'_, BTreeMap<String, ListedTask>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }

@@ -1,10 +1,11 @@
 //! The unfinished work of one task.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use tokio::time::Instant;
+use aegis_locks::Mutex;
 
 /// A task of a service. Clones share their setbacks. The default is a task that no service reports.
 #[derive(Clone, Default)]
@@ -38,7 +39,7 @@ impl WatchedTask {
 
     /// Reports work that has already been waiting for the time `waited`.
     pub fn overdue(&self, waited: Duration) -> Setback {
-        let mut open = self.lock();
+        let mut open = self.0.lock();
         let id = open.next_id;
         open.next_id += 1;
         let times = SetbackTimes { began_at: Instant::now(), waited, lapses_at: None };
@@ -54,12 +55,9 @@ impl WatchedTask {
 
     /// The age of the oldest setback; `None` if the task keeps up.
     pub fn behind(&self) -> Option<Duration> {
-        self.lock().by_id.values().filter_map(SetbackTimes::age).max()
+        self.0.lock().by_id.values().filter_map(SetbackTimes::age).max()
     }
 
-    fn lock(&self) -> MutexGuard<'_, OpenSetbacks> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 /// A piece of work that a task cannot finish. The task is behind until this value is dropped.
@@ -73,7 +71,7 @@ impl Setback {
     /// Lets the setback lapse after `time`, unless this is called again. It suits work that a task may abandon without
     /// noticing. A setback that has lapsed begins anew.
     pub fn keep_for(&self, time: Duration) {
-        if let Some(times) = self.task.lock().by_id.get_mut(&self.id) {
+        if let Some(times) = self.task.0.lock().by_id.get_mut(&self.id) {
             let now = Instant::now();
             if times.age().is_none() {
                 (times.began_at, times.waited) = (now, Duration::ZERO);
@@ -85,7 +83,7 @@ impl Setback {
 
 impl Drop for Setback {
     fn drop(&mut self) {
-        self.task.lock().by_id.remove(&self.id);
+        self.task.0.lock().by_id.remove(&self.id);
     }
 }
 

@@ -10,7 +10,8 @@ use std::process::Command;
 use serde_json::Value;
 
 /// The crates of the core and of `src/support`, from the bottom up. Each may use only those in earlier rows.
-const ORDER: [&str; 9] = [
+const ORDER: [&str; 10] = [
+    "locks words",
     "crypto probes",
     "ledger pbft peers files",
     "storage answers config",
@@ -31,14 +32,14 @@ const BUILT_IN: [&str; 3] = ["drafts", "drafting", "advice"];
 const PURE: [(&str, &str); 6] = [
     (
         "crypto",
-        "aws-lc-rs base64 blake3 curve25519-dalek ed25519 ed25519-dalek frost-core frost-ed25519 getrandom hex k256 \
-         num-bigint serde serde_json sha2 sha3 subtle thiserror zeroize",
+        "aegis-locks aegis-words aws-lc-rs base64 blake3 curve25519-dalek ed25519 ed25519-dalek frost-core frost-ed25519 \
+         getrandom hex k256 num-bigint serde serde_json sha2 sha3 subtle thiserror zeroize",
     ),
-    ("ledger", "aegis-crypto base64 jiff num-bigint num-integer postcard serde serde_json thiserror"),
+    ("ledger", "aegis-crypto aegis-locks aegis-words base64 jiff num-bigint num-integer postcard serde serde_json thiserror"),
     ("pbft", "aegis-crypto postcard serde thiserror"),
     ("gossip", "aegis-crypto serde"),
-    ("drafts", "aegis-crypto aegis-ledger postcard serde thiserror"),
-    ("advice", "aegis-answers aegis-crypto aegis-ledger serde serde_json"),
+    ("drafts", "aegis-crypto aegis-ledger aegis-words postcard serde thiserror"),
+    ("advice", "aegis-answers aegis-crypto aegis-ledger aegis-locks serde serde_json"),
 ];
 
 /// Crates that only one other crate may use, so replacing them changes only one layer.

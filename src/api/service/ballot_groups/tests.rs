@@ -32,15 +32,15 @@ async fn entries(voters: &[&str], latency: Duration) -> Vec<String> {
     let groups = BallotGroups::new(move |ballots| {
         let voters = ballots.iter().map(|it| it.signed.ballot().voter.as_str());
         let voters = voters.collect::<Vec<_>>().join(" ");
-        submitted.lock().unwrap().push(voters);
+        submitted.lock().push(voters);
         Box::pin(async move {
             sleep(latency).await;
             Err(SubmitError::Unknown)
         })
     });
     join_all(voters.iter().map(|voter| groups.cast(ballot(voter)))).await;
-    assert!(groups.lock().is_empty());
-    entries.lock().unwrap().clone()
+    assert!(groups.by_space.lock().is_empty());
+    entries.lock().clone()
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,6 +1,5 @@
 //! The tool `wait_for_decision`.
 
-use std::sync::PoisonError;
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
@@ -30,14 +29,14 @@ impl ModelAgent {
     /// Keeps later waits shorter than the time after which the client has given up.
     pub(super) fn shorten_waits(&self, given_up_after: Duration) {
         if given_up_after >= TIMEOUT_MIN {
-            let mut given_up = self.session.given_up.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut given_up = self.session.given_up.lock();
             *given_up = Some((Instant::now().into_std(), given_up_after));
         }
     }
 
     pub(super) async fn wait(&self, awaited: Awaited) -> Result<Value, AgentError> {
         let seconds = awaited.seconds.map(Duration::from_secs);
-        let given_up = *self.session.given_up.lock().unwrap_or_else(PoisonError::into_inner);
+        let given_up = *self.session.given_up.lock();
         let recent = given_up.filter(|(at, _)| at.elapsed() < TIMEOUT_KEPT);
         let most = recent.map_or(WAIT_MAX, |(_, after)| after * 3 / 4);
         let end = Instant::now() + seconds.unwrap_or(WAIT).min(most);

@@ -5,10 +5,11 @@
 
 use std::collections::HashMap;
 use std::net::{IpAddr, Ipv4Addr};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
+use std::sync::Arc;
 
 use aegis_api::front::PageReader;
+use aegis_locks::Mutex;
 use aegis_crypto::Digest;
 use aegis_http::RequestSource;
 use aegis_language::Language;
@@ -82,7 +83,7 @@ impl ProgressPages {
         let rights = reader.as_ref().map(|reader| &reader.read_access);
         let language = language_of(head);
         let audience = (id.clone(), format!("{rights:?}"), language);
-        let mut followed = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut followed = self.0.lock();
         if let Some(sender) = followed.get(&audience) {
             return sender.subscribe();
         }
@@ -116,7 +117,7 @@ impl ProgressPages {
                         () = sender.closed(), if id != CLUSTER_PAGE => {}
                     }
                 }
-                let mut followed = all.lock().unwrap_or_else(PoisonError::into_inner);
+                let mut followed = all.lock();
                 // Somebody may have subscribed in the meantime.
                 if has_failed || edge.stop_token().is_cancelled() || sender.receiver_count() == 0 {
                     followed.remove(&audience);

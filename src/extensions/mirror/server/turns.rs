@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv6Addr};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use axum::response::Response;
+use aegis_locks::Mutex;
 use http::StatusCode;
 
 use crate::problem::try_later;
@@ -30,17 +31,13 @@ impl Turns {
         Self { taken: Arc::default(), address_max, total_max }
     }
 
-    fn taken(&self) -> MutexGuard<'_, TakenTurns> {
-        self.taken.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// The error is the refusal. All addresses of an IPv6 /64 count as one.
     pub(super) fn take(&self, address: IpAddr) -> Result<HeldTurn, Box<Response>> {
         let address = match address.to_canonical() {
             IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() >> 64 << 64).into(),
             address => address,
         };
-        let mut taken = self.taken();
+        let mut taken = self.taken.lock();
         if taken.by_address.get(&address) >= Some(&self.address_max) {
             let detail = format!("an address may have {} such requests at a time", self.address_max);
             return Err(try_later(StatusCode::TOO_MANY_REQUESTS, "rate_limited", detail).into());
@@ -57,7 +54,7 @@ impl Turns {
 
 impl Drop for HeldTurn {
     fn drop(&mut self) {
-        let mut taken = self.0.taken();
+        let mut taken = self.0.taken.lock();
         taken.total -= 1;
         if let Some(held) = taken.by_address.remove(&self.1).filter(|held| *held > 1) {
             taken.by_address.insert(self.1, held - 1);
@@ -80,6 +77,6 @@ mod tests {
         assert_eq!(refusal("192.0.2.2"), Some(503));
         drop((held, other));
         assert_eq!(refusal("2001:db8::3"), None);
-        assert!(turns.taken().by_address.is_empty());
+        assert!(turns.taken.lock().by_address.is_empty());
     }
 }

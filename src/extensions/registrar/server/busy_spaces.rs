@@ -1,9 +1,10 @@
 //! Lets one request at a time invite people to a space. Two at once could both find that somebody is new.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_language::t;
+use aegis_locks::Mutex;
 use aegis_ledger::SpaceId;
 use http::StatusCode;
 
@@ -17,7 +18,7 @@ pub(crate) struct SpaceTurn(BusySpaces, SpaceId);
 
 impl BusySpaces {
     pub(crate) fn enter(&self, space: &SpaceId) -> Result<SpaceTurn, JoinRefusal> {
-        let mut busy = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut busy = self.0.lock();
         if !busy.insert(space.clone()) {
             let detail = t!("registrar-other-people-being");
             return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
@@ -28,7 +29,7 @@ impl BusySpaces {
 
 impl Drop for SpaceTurn {
     fn drop(&mut self) {
-        let mut busy = self.0.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut busy = self.0.0.lock();
         busy.remove(&self.1);
     }
 }

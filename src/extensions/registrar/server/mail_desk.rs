@@ -3,9 +3,9 @@
 //! A member gets mail only if two things have happened: the member has chosen the address with a signed request, and
 //! somebody has used a link that was mailed to this address. An owner who types an address has done neither.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use aegis_client::others::with_causes;
+use aegis_locks::Mutex;
 use aegis_files::state::StateError;
 use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::AgentId;
@@ -130,10 +130,6 @@ impl MailDesk {
         Self { folder, changing: Mutex::default() }
     }
 
-    fn turn(&self) -> MutexGuard<'_, ()> {
-        self.changing.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(crate) fn first_mails(&self, space: SpaceMail) -> Result<FirstMails, StateError> {
         let limit = usize::try_from(space.limit()?).unwrap_or(usize::MAX);
         Ok(FirstMails {
@@ -150,7 +146,7 @@ impl MailDesk {
         member: &AgentId,
         change: impl FnOnce(&mut MailSubscription) -> Result<T, MailError>,
     ) -> Result<T, MailError> {
-        let (_turn, space) = (self.turn(), self.folder.space_of(member));
+        let (_turn, space) = (self.changing.lock(), self.folder.space_of(member));
         let before = space.subscription(member)?;
         let mut after = before.clone();
         let result = change(&mut after)?;
@@ -276,7 +272,7 @@ impl MailDesk {
 
     /// Deletes everything about a member, unless the member has entered or confirmed an address after this time.
     pub(crate) fn erase(&self, member: &AgentId, until: i64) -> Result<(), StateError> {
-        let (_turn, space) = (self.turn(), self.folder.space_of(member));
+        let (_turn, space) = (self.changing.lock(), self.folder.space_of(member));
         let subscription = space.subscription(member)?;
         let mut times = subscription.entered_at.iter().chain([&subscription.confirmed_at]);
         if times.all(|at| *at <= until) { space.erase(member) } else { Ok(()) }

@@ -1,9 +1,9 @@
 //! Remembers signed requests, so that each one works once.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 use aegis_language::t;
 use aegis_ledger::AgentId;
 use http::StatusCode;
@@ -20,7 +20,7 @@ pub(crate) struct UsedStatements(Mutex<BTreeMap<AgentId, Vec<(Digest, i64)>>>);
 
 impl UsedStatements {
     pub(crate) fn use_once(&self, member: &AgentId, jti: &str, exp: i64, now: i64) -> Result<(), JoinRefusal> {
-        let mut members = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut members = self.0.lock();
         members.retain(|_, used| {
             used.retain(|(_, exp)| *exp > now);
             !used.is_empty()

@@ -1,8 +1,9 @@
 //! Caches the counts of open rounds, so each query reads only the new ballots.
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_crypto::Digest;
+use aegis_locks::Mutex;
 
 use super::{ROWS_SCANNED_MAX, ballots, closing, electorate};
 use crate::decisions::hidden::HiddenRounds;
@@ -64,12 +65,12 @@ impl LiveResults {
             Some(count) => count,
             None => self.store(LiveCount::begin(archive, &record, frozen)?),
         };
-        let mut count = count.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut count = count.lock();
         count.count_new_ballots(archive, &record).map(Some)
     }
 
     fn cached(&self, round: Digest) -> Option<Arc<Mutex<LiveCount>>> {
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.0.lock();
         let index = all.iter().position(|cached| cached.round == round)?;
         let cached = all.remove(index);
         let count = Arc::clone(&cached.count);
@@ -80,7 +81,7 @@ impl LiveResults {
     fn store(&self, count: LiveCount) -> Arc<Mutex<LiveCount>> {
         let round = count.frozen.voting_digest;
         let count = Arc::new(Mutex::new(count));
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.0.lock();
         if all.len() >= CACHED_MAX {
             all.remove(0);
         }

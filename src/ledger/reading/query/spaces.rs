@@ -1,7 +1,8 @@
 //! Lists spaces, and finds them by name.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use aegis_locks::Mutex;
 
 use super::core;
 use super::rows::{Page, Rows};
@@ -74,7 +75,7 @@ impl SpaceNames {
     pub fn update(&self, archive: &dyn Archive) -> Result<(), ArchiveError> {
         let core = core(archive)?;
         let names_given = u64::from(core.spaces).saturating_add(core.spaces_renamed.into());
-        let mut known = self.known();
+        let mut known = self.0.lock();
         if known.names_given < names_given {
             let mut ids = BTreeMap::new();
             SpaceRecord::each(archive, &[], None, |_, space| {
@@ -89,7 +90,7 @@ impl SpaceNames {
     /// Returns the space with this name, if it is in the cache and the archive shows it.
     /// Fails if the archive cannot be read.
     pub fn find(&self, archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, ArchiveError> {
-        let id = self.known().ids.get(name).cloned();
+        let id = self.0.lock().ids.get(name).cloned();
         let space = match id {
             Some(id) => SpaceRecord::read(archive, &key::space(&id))?,
             None => None,
@@ -97,8 +98,4 @@ impl SpaceNames {
         Ok(space.filter(|space| space.name == *name && !space.is_deleted))
     }
 
-    // The cached data are always complete, so a poisoned lock can still be used.
-    fn known(&self) -> MutexGuard<'_, CachedNames> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }

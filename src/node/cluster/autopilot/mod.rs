@@ -7,10 +7,11 @@ mod plan;
 mod steps;
 mod zones;
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_answers::cluster::{AutopilotStatus, NodeNumber, SilentVoter, Standby};
+use aegis_locks::Mutex;
 use aegis_api::ClusterOperator;
 use aegis_config::{AutopilotConfig, Config};
 use aegis_ledger::{LearnerRecord, MemberChange};
@@ -54,11 +55,6 @@ impl Autopilot {
         Duration::from_secs(self.config.wait_s)
     }
 
-    // The observations are consistent after every operation, even if the lock is poisoned.
-    fn seen(&self) -> MutexGuard<'_, Observations> {
-        self.seen.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Watches the members while this node leads, and replaces dead voting nodes if the configuration allows it.
     pub(crate) async fn run(self: Arc<Self>) {
         let mut ticks = interval(CHECK_INTERVAL);
@@ -74,8 +70,8 @@ impl Autopilot {
             self.record_roles().await;
             self.observe();
             let now = Instant::now();
-            steps.update(&self.seen(), &self.config, now);
-            let due = self.seen().due(self.wait(), now);
+            steps.update(&self.seen.lock(), &self.config, now);
+            let due = self.seen.lock().due(self.wait(), now);
             if let Some((dead, standby)) = due.filter(|_| self.config.replace) {
                 self.replace(dead, standby).await;
             }
@@ -119,7 +115,7 @@ impl Autopilot {
     fn observe(&self) {
         let status = self.raft.status();
         let members = status.members.iter().map(|member| self.see(member)).collect();
-        self.seen().observe(status.term, members, Instant::now());
+        self.seen.lock().observe(status.term, members, Instant::now());
     }
 
     fn see(&self, member: &RaftMember) -> SeenMember {
@@ -139,7 +135,7 @@ impl Autopilot {
     pub(crate) fn status(&self) -> AutopilotStatus {
         self.observe();
         let now = Instant::now();
-        let seen = self.seen();
+        let seen = self.seen.lock();
         let members = seen.members();
         let differs = |member: &&SeenMember| {
             let replaces = self.reports.standby_report(member.id).replaces;

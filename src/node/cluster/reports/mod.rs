@@ -8,10 +8,11 @@ mod protocol;
 mod seats;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+use std::sync::Arc;
 
 use aegis_answers::cluster::NodeNumber;
+use aegis_locks::Mutex;
 use aegis_api::ChangeError;
 use aegis_committee::SeatDelays as _;
 use aegis_config::AutopilotConfig;
@@ -93,26 +94,18 @@ impl PeerReports {
         }
     }
 
-    fn last_reports(&self) -> MutexGuard<'_, BTreeMap<NodeId, LastReport>> {
-        self.last_reports.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn refusing(&self) -> MutexGuard<'_, BTreeSet<NodeId>> {
-        self.refusing.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// A node may never get the entry that removes it. It then believes most of the members that answer.
     pub(crate) fn is_removed(&self) -> bool {
         let (own, answers) = (self.raft.id(), self.level_answers());
         let accepting = answers.iter().filter(|(id, answer)| *id != own && answer.is_some());
-        let refusing = answers.iter().filter(|(id, _)| self.refusing().contains(id));
+        let refusing = answers.iter().filter(|(id, _)| self.refusing.lock().contains(id));
         self.raft.removed_members().contains(&own.get()) || refusing.count() > accepting.count()
     }
 
     /// Returns what each member last said about the level.
     pub(super) fn level_answers(&self) -> Vec<(NodeId, LevelAnswer)> {
         let members = self.raft.members().into_iter();
-        let last_reports = self.last_reports();
+        let last_reports = self.last_reports.lock();
         let answer = |id| {
             let last = last_reports.get(&id)?;
             Some((last.report?, last.since))
@@ -126,14 +119,14 @@ impl PeerReports {
 
     /// Whether the member's last answer said that its disk is nearly full.
     pub(crate) fn lacks_space(&self, node: NodeId) -> bool {
-        let last_reports = self.last_reports();
+        let last_reports = self.last_reports.lock();
         let report = last_reports.get(&node).and_then(|last_report| last_report.report);
         report.is_some_and(|report| report.lacks_space)
     }
 
     /// Returns what a member last told the autopilot.
     pub(crate) fn standby_report(&self, node: NodeId) -> StandbyReport {
-        let last_reports = self.last_reports();
+        let last_reports = self.last_reports.lock();
         let report = last_reports.get(&node);
         report.map_or_else(StandbyReport::default, |last| last.standby.clone())
     }
@@ -244,8 +237,8 @@ impl PeerReports {
         let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
         self.contacts.record(node, answered.then(|| asked_at.elapsed()));
         match reply.as_ref().map_err(PeerError::kind) {
-            Err(FailureKind::NotAdmitted) => self.refusing().insert(node),
-            _ => self.refusing().remove(&node),
+            Err(FailureKind::NotAdmitted) => self.refusing.lock().insert(node),
+            _ => self.refusing.lock().remove(&node),
         };
         let said = |level: LevelReport, standby| (level, standby, level.seat.map(SeatNo).map(SeatClaim::Said), 0);
         let oldest = || said(LevelReport::OLDEST, StandbyReport::default());
@@ -307,7 +300,7 @@ impl PeerReports {
 
     fn record_report(&self, node: NodeId, report: Option<(LevelReport, StandbyReport)>) {
         let (report, standby) = report.unzip();
-        let mut last_reports = self.last_reports();
+        let mut last_reports = self.last_reports.lock();
         let before = last_reports.get(&node);
         // `since` only changes with the answer about the level. The state of the member's disk does not matter.
         let of_level = |report: Option<LevelReport>| report.map(|report| (report.supported, report.holds));

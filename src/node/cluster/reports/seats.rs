@@ -1,9 +1,10 @@
 //! Knows which nodes sign for which seats. The status, the doctor, alarms and metrics all read this (ADR 84).
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use aegis_answers::cluster::NodeNumber;
+use aegis_locks::Mutex;
 use aegis_committee::{PresenceChallenge, SeatHandle, SeatPresence};
 use aegis_crypto::{PublicKey, SeatNo};
 use aegis_ledger::{Genesis, SeatRecord, query};
@@ -47,10 +48,6 @@ impl SeatHolders {
         }
     }
 
-    fn claims(&self) -> MutexGuard<'_, BTreeMap<NodeId, SeatClaim>> {
-        self.claims.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// A validator writes everything to its disk before it signs.
     fn working(&self) -> Vec<SeatHandle> {
         if self.raft.disk_stall().is_none() && self.store.lost_file().is_none() {
@@ -84,8 +81,8 @@ impl SeatHolders {
     /// Returns true if the claim gives the node a seat.
     pub(super) fn record(&self, node: NodeId, claim: Option<SeatClaim>) -> bool {
         match claim {
-            Some(claim) => self.claims().insert(node, claim),
-            None => self.claims().remove(&node),
+            Some(claim) => self.claims.lock().insert(node, claim),
+            None => self.claims.lock().remove(&node),
         };
         claim.is_some_and(|claim| self.seat_of(claim, &self.seats()).is_some())
     }
@@ -95,7 +92,7 @@ impl SeatHolders {
         let (seats, members) = (self.seats(), self.raft.members());
         let own = self.working().into_iter().filter_map(|it| it.signing_key());
         let own = own.map(|key| (self.raft.id(), SeatClaim::Proved(key)));
-        let others = self.claims().clone().into_iter().filter(|(node, _)| members.iter().any(|it| it.id == *node));
+        let others = self.claims.lock().clone().into_iter().filter(|(node, _)| members.iter().any(|it| it.id == *node));
         let held =
             own.chain(others).filter_map(|(node, claim)| Some((NodeNumber(node.get()), self.seat_of(claim, &seats)?)));
         let mut held = Vec::from_iter(held);
