@@ -9,6 +9,7 @@ use std::io;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
+use aegis_words::words;
 use rustix::fs::{AtFlags, CWD, StatxAttributes, StatxFlags, major, minor, statx};
 
 /// The uuid of a volume that cryptsetup has made contains this word and then the volume's kind. A partition on such a
@@ -19,30 +20,22 @@ const UNENCRYPTED_KINDS: [&str; 3] = ["INTEGRITY-", "VERITY-", "SUBDEV-"];
 /// The most volumes on top of each other.
 const DEPTH_MAX: usize = 16;
 
-/// Whether the disk with a folder is encrypted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DiskEncryption {
-    /// The kernel encrypts the whole disk.
-    Disk,
-    /// The file system encrypts the folder.
-    Folder,
-    /// There is no encryption that the kernel knows about.
-    None,
-    /// The disk cannot be determined, for example on a network file system.
-    Unknown,
+words! {
+    /// Whether the disk with a folder is encrypted.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum DiskEncryption {
+        /// The kernel encrypts the whole disk.
+        Disk = "disk",
+        /// The file system encrypts the folder.
+        Folder = "folder",
+        /// There is no encryption that the kernel knows about.
+        None = "none",
+        /// The disk cannot be determined, for example on a network file system.
+        Unknown = "unknown",
+    }
 }
 
 impl DiskEncryption {
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Disk => "disk",
-            Self::Folder => "folder",
-            Self::None => "none",
-            Self::Unknown => "unknown",
-        }
-    }
-
     /// Returns true if the data are certainly encrypted.
     pub const fn is_encrypted(self) -> bool {
         matches!(self, Self::Disk | Self::Folder)

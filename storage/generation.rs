@@ -104,7 +104,7 @@ impl Generation {
             for family in Family::ALL {
                 let column = self.columns().get(family);
                 if let Err(error) = self.database().db.set_options_cf(column, &settings) {
-                    tracing::warn!(family = family.name(), %error, "cannot switch to zstd");
+                    tracing::warn!(family = family.as_str(), %error, "cannot switch to zstd");
                 }
             }
         });

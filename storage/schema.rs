@@ -9,6 +9,7 @@
 //! or read only if they exist.
 
 use aegis_ledger::Table;
+use aegis_words::words;
 use rocksdb::{
     BlockBasedOptions, Cache, ChecksumType, ColumnFamilyDescriptor, DBCompressionType, DBRecoveryMode,
     DBWithThreadMode, InfoLogger, LogLevel, LruCacheOptions, MultiThreaded,
@@ -52,18 +53,18 @@ const LEVEL_ZERO_FILES_MAX: i32 = 36;
 /// syncs of the log.
 const WRITE_OUT_BYTES: u64 = 1 << 20;
 
-/// A column family of the tables.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Family {
-    Ledger,
-    Ballots,
-    Events,
-    Audit,
+words! {
+    /// A column family of the tables.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub(crate) enum Family {
+        Ledger = "ledger",
+        Ballots = "ballots",
+        Events = "events",
+        Audit = "audit",
+    }
 }
 
 impl Family {
-    pub(crate) const ALL: [Self; 4] = [Self::Ledger, Self::Ballots, Self::Events, Self::Audit];
-
     /// The column family that contains a table.
     pub(crate) const fn of(table: Table) -> Self {
         match table {
@@ -74,24 +75,15 @@ impl Family {
         }
     }
 
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Ledger => "ledger",
-            Self::Ballots => "ballots",
-            Self::Events => "events",
-            Self::Audit => "audit",
-        }
-    }
-
     /// The name of this column family in a generation of the tables.
     pub(crate) fn column(self, generation: u64) -> String {
-        format!("{}@{generation}", self.name())
+        format!("{}@{generation}", self.as_str())
     }
 
     /// Returns the family and the generation in a name.
     fn parse(column: &str) -> Option<(Self, u64)> {
         let (name, generation) = column.split_once('@')?;
-        let family = Self::ALL.into_iter().find(|family| family.name() == name)?;
+        let family = Self::ALL.into_iter().find(|family| family.as_str() == name)?;
         let generation = generation.parse().ok()?;
         (family.column(generation) == column).then_some((family, generation))
     }

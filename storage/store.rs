@@ -402,7 +402,7 @@ impl Store {
     /// Returns the name of each column family, with the size of its files.
     pub fn family_bytes(&self) -> io::Result<Vec<(&'static str, u64)>> {
         let (generation, database) = (self.inner.generation(), &self.inner.database);
-        let tables = Family::ALL.map(|family| (family.name(), generation.columns().get(family).clone()));
+        let tables = Family::ALL.map(|family| (family.as_str(), generation.columns().get(family).clone()));
         let others = [(LOG, database.log()), (COMMITTEE, database.committee())];
         let mut sizes = Vec::new();
         for (name, column) in tables.into_iter().chain(others) {

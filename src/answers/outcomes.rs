@@ -1,6 +1,7 @@
 //! The effects of decisions, according to the reports on them.
 
 use aegis_ledger::{Principal, ProposalNo};
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -13,28 +14,14 @@ pub const READ: ApiPath<DecisionOutcomes> = ApiPath::new("/analysis/outcomes");
 /// The most proposals of a space that are analysed.
 pub const PROPOSALS_MAX: usize = 10_000;
 
-/// The attribute by which decisions are grouped.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum OutcomeGrouping {
-    #[default]
-    Category,
-    Rule,
-    Author,
-}
-
-impl OutcomeGrouping {
-    pub const ALL: [Self; 3] = [Self::Category, Self::Rule, Self::Author];
-
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Category => "category",
-            Self::Rule => "rule",
-            Self::Author => "author",
-        }
-    }
-
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.as_str() == name)
+words! {
+    /// The attribute by which decisions are grouped.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+    pub enum OutcomeGrouping {
+        #[default]
+        Category = "category",
+        Rule = "rule",
+        Author = "author",
     }
 }
 

@@ -58,7 +58,7 @@ fn run(words: impl IntoIterator<Item = OsString>, console: Console) -> Exit {
     };
     let mut context = Context::new(console, &mut args.global);
     for option in args.command.ignored_options().iter().filter(|it| context.global.typed.contains(it)) {
-        context.console.warn(format_args!("--{} has no effect on this command", option.name()));
+        context.console.warn(format_args!("--{} has no effect on this command", option.as_str()));
     }
     let ended = args.command.run(&mut context);
     context.console.finish(ended)

@@ -13,36 +13,25 @@ use aegis_locks::{Mutex, RwLock};
 use aegis_pbft::{Assertion, Scope, Signature};
 use aegis_peers::NodeId;
 use aegis_storage::{CommitteeReadError, Store};
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::disk::SafetyDisk;
 use crate::error::DiskError;
 
-/// A fault of a leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum LeaderFault {
-    /// Ballots, or the seats' contributions to secret votes, are submitted to the leader and do not get into the ledger.
-    DropsBallots,
-    /// The leader does not close votes when they are due.
-    ClosesNothing,
-    /// The timestamps of the leader's entries are in the future.
-    StampsAhead,
-    /// The leader has, or has sent, other tables than f + 1 seats. Known from level 6 on.
-    WrongTables,
-}
-
-impl LeaderFault {
-    pub const ALL: [Self; 4] = [Self::DropsBallots, Self::ClosesNothing, Self::StampsAhead, Self::WrongTables];
-
-    /// The name in metrics, logs and API responses.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::DropsBallots => "drops_ballots",
-            Self::ClosesNothing => "closes_nothing",
-            Self::StampsAhead => "stamps_ahead",
-            Self::WrongTables => "wrong_tables",
-        }
+words! {
+    /// A fault of a leader.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    pub enum LeaderFault {
+        /// Ballots, or the seats' contributions to secret votes, are submitted to the leader and do not get into the ledger.
+        DropsBallots = "drops_ballots",
+        /// The leader does not close votes when they are due.
+        ClosesNothing = "closes_nothing",
+        /// The timestamps of the leader's entries are in the future.
+        StampsAhead = "stamps_ahead",
+        /// The leader has, or has sent, other tables than f + 1 seats. Known from level 6 on.
+        WrongTables = "wrong_tables",
     }
 }
 
@@ -67,7 +56,7 @@ pub(crate) struct Complaint {
 
 /// The digest that the signature of a complaint covers.
 pub(crate) fn complaint_digest(leader: Leader, fault: LeaderFault) -> Digest {
-    Hasher::tagged("aegis/complaint/1").u64(leader.node).u64(leader.term).bytes(fault.name().as_bytes()).finish()
+    Hasher::tagged("aegis/complaint/1").u64(leader.node).u64(leader.term).bytes(fault.as_str().as_bytes()).finish()
 }
 
 impl Complaint {

@@ -1,8 +1,8 @@
 //! Fetches the ballots that a node has announced, and that the local ledger lacks.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
 use aegis_locks::Mutex;

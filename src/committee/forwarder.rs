@@ -4,13 +4,13 @@
 //! hashes then, and [fetch](crate::fetch) what they lack.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
 use std::sync::{Arc, MutexGuard};
+use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_ledger::Command;
 use aegis_ledger::query::MeetingStatement;
+use aegis_locks::Mutex;
 use aegis_peers::{NodeId, Peers};
 use bytes::Bytes;
 use tokio::runtime::Handle;

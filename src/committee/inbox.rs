@@ -2,12 +2,12 @@
 //! nodes in turn, and notifications from the ledger.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::time::Instant;
 use std::sync::Arc;
+use std::time::Instant;
 
 use aegis_crypto::{Digest, SeatNo};
-use aegis_locks::{Condvar, Mutex};
 use aegis_ledger::{Ordinal, SignedBallot, VoteId};
+use aegis_locks::{Condvar, Mutex};
 use aegis_peers::NodeId;
 use bytes::Bytes;
 use tokio::sync::Notify;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use bytes::Bytes;
 use aegis_locks::Mutex;
+use bytes::Bytes;
 
 pub(crate) const KEPT_FOR: Duration = Duration::from_secs(10);
 /// Only older entries make room for new ones.

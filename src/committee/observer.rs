@@ -4,36 +4,24 @@ use std::time::Duration;
 
 use aegis_crypto::SeatNo;
 use aegis_pbft::{Phase, ReplicaStatus, Sequence, ViewChangeReason};
+use aegis_words::words;
 
 use crate::distrust::LeaderFault;
 
-/// Why a message was dropped.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Dropped {
-    /// The sending node has exceeded its limits.
-    Flood,
-    /// The message cannot be decoded.
-    Malformed,
-    /// The message is for another cluster, incarnation or epoch.
-    OtherScope,
-    /// The message has an invalid signature or proof.
-    Invalid,
-    /// The queue of messages to send was full, for example because a node does not accept any.
-    Unsent,
-}
-
-impl Dropped {
-    pub const ALL: [Self; 5] = [Self::Flood, Self::Malformed, Self::OtherScope, Self::Invalid, Self::Unsent];
-
-    /// The name in metrics.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Flood => "flood",
-            Self::Malformed => "malformed",
-            Self::OtherScope => "other_scope",
-            Self::Invalid => "invalid",
-            Self::Unsent => "unsent",
-        }
+words! {
+    /// Why a message was dropped.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Dropped {
+        /// The sending node has exceeded its limits.
+        Flood = "flood",
+        /// The message cannot be decoded.
+        Malformed = "malformed",
+        /// The message is for another cluster, incarnation or epoch.
+        OtherScope = "other_scope",
+        /// The message has an invalid signature or proof.
+        Invalid = "invalid",
+        /// The queue of messages to send was full, for example because a node does not accept any.
+        Unsent = "unsent",
     }
 }
 

@@ -2,11 +2,11 @@
 //! not delay the others.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::{NodeId, PeerMethod};
 use aegis_locks::Mutex;
+use aegis_peers::{NodeId, PeerMethod};
 use bytes::Bytes;
 use futures::{StreamExt, stream};
 use tokio::runtime::Handle;

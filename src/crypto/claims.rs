@@ -10,6 +10,7 @@ mod tables;
 mod usual_vote;
 mod vote;
 
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
 pub use order::{CommandClaims, OrderClaims, ReportClaims, Step};
@@ -20,28 +21,18 @@ use crate::digest::Digest;
 use crate::json::{NumberText, present};
 use crate::key::Jwk;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum AgentType {
-    /// A language model.
-    Llm,
-    /// A person.
-    Human,
-    /// A source of facts.
-    Oracle,
-    /// A program.
-    System,
-}
-
-impl AgentType {
-    /// The name in documents, statements and API responses.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Llm => "llm",
-            Self::Human => "human",
-            Self::Oracle => "oracle",
-            Self::System => "system",
-        }
+words! {
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "lowercase")]
+    pub enum AgentType {
+        /// A language model.
+        Llm = "llm",
+        /// A person.
+        Human = "human",
+        /// A source of facts.
+        Oracle = "oracle",
+        /// A program.
+        System = "system",
     }
 }
 

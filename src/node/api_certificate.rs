@@ -8,15 +8,15 @@
 use std::fs;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
 use std::sync::Arc;
+use std::time::{Duration, SystemTime};
 
 use aegis_answers::RemedyCommand;
-use aegis_locks::RwLock;
 use aegis_answers::node::Alarm;
 use aegis_config::Config;
 use aegis_files::secret;
 use aegis_http::Security;
+use aegis_locks::RwLock;
 use anyhow::{Context, Result, ensure};
 use rustls::ServerConfig;
 use rustls::client::verify_server_name;

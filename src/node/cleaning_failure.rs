@@ -1,8 +1,8 @@
 //! The alarm about a cleaning that keeps failing.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_answers::node::Alarm;
 use aegis_locks::Mutex;

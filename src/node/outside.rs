@@ -1,12 +1,12 @@
 //! Work that depends on something outside of the cluster, such as a file beside the store. It may hang on all nodes at
 //! once, so it runs on threads for which neither a runtime nor the end of the process waits (ADR 82).
 
+use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
-use std::sync::Arc;
 
-use anyhow::{Context as _, Result};
 use aegis_locks::{Condvar, Mutex};
+use anyhow::{Context as _, Result};
 use tokio::sync::oneshot;
 
 /// A caller waits this long for a read, and then gets the previous value.

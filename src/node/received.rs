@@ -2,8 +2,8 @@
 //! already.
 
 use std::collections::VecDeque;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use aegis_ledger::SignedBallot;
 use aegis_locks::Mutex;

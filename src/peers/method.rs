@@ -2,30 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use aegis_words::words;
 use thiserror::Error;
 
 /// The path of the greeting, which no method may have.
 pub(crate) const HELLO_PATH: &str = "/hello";
 
-/// The connection to a peer that a method uses. Each lane has its own connection, so a snapshot never delays a
-/// heartbeat.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Lane {
-    /// For small, urgent messages: votes, heartbeats, appends, forwarded requests.
-    Control,
-    /// For large messages that may take long: snapshots.
-    Bulk,
-}
-
-impl Lane {
-    pub const ALL: [Self; 2] = [Self::Control, Self::Bulk];
-
-    /// The name in logs and metrics.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Control => "control",
-            Self::Bulk => "bulk",
-        }
+words! {
+    /// The connection to a peer that a method uses. Each lane has its own connection, so a snapshot never delays a
+    /// heartbeat.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Lane {
+        /// For small, urgent messages: votes, heartbeats, appends, forwarded requests.
+        Control = "control",
+        /// For large messages that may take long: snapshots.
+        Bulk = "bulk",
     }
 }
 

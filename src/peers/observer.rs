@@ -1,5 +1,7 @@
 //! Reports about connections to other nodes, for metrics.
 
+use aegis_words::words;
+
 use crate::{Lane, NodeId};
 
 /// Which side opened a connection.
@@ -11,54 +13,37 @@ pub enum Direction {
     Outbound,
 }
 
-/// Declares the kinds of failure once, each with its name.
-macro_rules! kinds {
-    ($($(#[$doc:meta])* $name:ident = $text:literal;)*) => {
-        /// The kinds of failure, few enough to be values of a metric's label.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum FailureKind {
-            $($(#[$doc])* $name,)*
-        }
-
-        impl FailureKind {
-            /// Every kind.
-            pub const ALL: &'static [Self] = &[$(Self::$name),*];
-
-            /// The name in logs and metrics.
-            pub const fn name(self) -> &'static str {
-                match self { $(Self::$name => $text,)* }
-            }
-        }
-    };
-}
-
-kinds! {
-    /// There is no connection: the host name cannot be resolved, or the address does not answer.
-    Connect = "connect";
-    /// The TLS or HTTP/2 handshake failed or took too long.
-    Handshake = "handshake";
-    /// The certificate names another node, another cluster or neither a node nor a cluster.
-    Identity = "identity";
-    /// The peer uses another version of the protocol.
-    Version = "version";
-    /// The peer belongs to another incarnation of the cluster.
-    Incarnation = "incarnation";
-    /// The peer's data folder is not the one to which its id is bound, or the binding cannot be checked.
-    Store = "store";
-    /// The peer is not a member of the cluster.
-    NotAdmitted = "not-admitted";
-    /// A request was refused, by either side.
-    Refused = "refused";
-    /// A connection broke.
-    Lost = "lost";
-    /// The peer did not answer a ping in time.
-    Silent = "silent";
-    /// A call was not answered in time.
-    Timeout = "timeout";
-    /// A limit in [`crate::TransportLimits`] was reached.
-    Saturated = "saturated";
-    /// A message exceeds the limit of its method.
-    TooLarge = "too-large";
+words! {
+    /// The kinds of failure, few enough to be values of a metric's label.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum FailureKind {
+        /// There is no connection: the host name cannot be resolved, or the address does not answer.
+        Connect = "connect",
+        /// The TLS or HTTP/2 handshake failed or took too long.
+        Handshake = "handshake",
+        /// The certificate names another node, another cluster or neither a node nor a cluster.
+        Identity = "identity",
+        /// The peer uses another version of the protocol.
+        Version = "version",
+        /// The peer belongs to another incarnation of the cluster.
+        Incarnation = "incarnation",
+        /// The peer's data folder is not the one to which its id is bound, or the binding cannot be checked.
+        Store = "store",
+        /// The peer is not a member of the cluster.
+        NotAdmitted = "not-admitted",
+        /// A request was refused, by either side.
+        Refused = "refused",
+        /// A connection broke.
+        Lost = "lost",
+        /// The peer did not answer a ping in time.
+        Silent = "silent",
+        /// A call was not answered in time.
+        Timeout = "timeout",
+        /// A limit in [`crate::TransportLimits`] was reached.
+        Saturated = "saturated",
+        /// A message exceeds the limit of its method.
+        TooLarge = "too-large",
+    }
 }
 
 /// Receives reports. Methods are called on hot paths, so they must be cheap and must not block. By default they do

@@ -3,8 +3,8 @@
 use std::pin::pin;
 use std::time::Duration;
 
-use tokio::time::error::Elapsed;
 use aegis_locks::Mutex;
+use tokio::time::error::Elapsed;
 use tokio::time::{Instant, timeout_at};
 
 /// Each byte postpones the timeout by this time, which makes 64 kbit/s. So a peer cannot hold a call with a trickle.

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use aegis_peers::{FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError};
 use aegis_locks::Mutex;
+use aegis_peers::{FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt, TryFutureExt as _, future, stream};

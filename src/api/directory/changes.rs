@@ -62,7 +62,6 @@ impl AgentChanges {
         let ids = recent.agents.range(first..end).map(|(_, id)| id).filter(|id| id.as_str().starts_with(id_prefix));
         Some((ids.cloned().collect(), recent.until.clamp(after, until)))
     }
-
 }
 
 #[cfg(test)]

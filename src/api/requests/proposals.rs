@@ -150,7 +150,7 @@ impl ProposalRequest<'_> {
     /// Combines a stored document with the record of its proposal.
     pub(crate) fn into_core(self, view: &ProposalView, status: Status) -> serde_json::Result<ProposalCore> {
         let record = &view.record;
-        let chosen = Method::ALL.into_iter().find(|method| self.method.as_deref() == Some(method.as_str()));
+        let chosen = self.method.as_deref().and_then(Method::from_word);
         let in_force = record.frozen.as_ref().map(|frozen| frozen.method);
         let options = self.options.map(|json| serde_json::from_str(json.get()));
         let space = self.space.map(|id| id.parse()).transpose();

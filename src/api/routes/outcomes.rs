@@ -27,7 +27,7 @@ use crate::service::clock;
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let by = parameters.take_parsed("by", "category, rule or author", OutcomeGrouping::named)?;
+    let by = parameters.take_parsed("by", "category, rule or author", OutcomeGrouping::from_word)?;
     let proposals = number(&mut parameters, "proposals", 1..=PROPOSALS_MAX)?;
     let view = call.read(parameters.finish()?).await?;
     let (index, read_access) = (view.index, call.read_access());

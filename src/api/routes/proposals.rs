@@ -112,15 +112,12 @@ pub(super) fn filter_of(parameters: &mut Query<'_>) -> Result<ProposalFilter, Pr
     let expected = format!("active or one of {statuses}");
     let statuses = parameters.take_parsed("status", &expected, |text| match text {
         "active" => Some(Status::ALL.into_iter().filter(|s| s.is_active()).collect()),
-        text => Status::ALL.into_iter().find(|status| status.as_str() == text).map(|status| vec![status]),
+        text => Status::from_word(text).map(|status| vec![status]),
     })?;
     let outcomes = format!("one of {}", Outcome::ALL.map(Outcome::as_str).join(", "));
-    let outcome = parameters
-        .take_parsed("outcome", &outcomes, |text| Outcome::ALL.into_iter().find(|outcome| outcome.as_str() == text))?;
+    let outcome = parameters.take_parsed("outcome", &outcomes, Outcome::from_word)?;
     let types = ProposalType::ALL.map(ProposalType::as_str).join(", ");
-    let kind = parameters.take_parsed("type", &format!("one of {types}"), |text| {
-        ProposalType::ALL.into_iter().find(|kind| kind.as_str() == text)
-    })?;
+    let kind = parameters.take_parsed("type", &format!("one of {types}"), ProposalType::from_word)?;
     let author = parameters.take_parsed("author", "an agent id or administrator", author_of)?;
     Ok(ProposalFilter { statuses: statuses.unwrap_or_default(), kind, author, outcome, approver: None })
 }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use aegis_answers::Time;
-use aegis_locks::Mutex;
 use aegis_answers::node::Activity;
 use aegis_ledger::query::{self, EventsPage};
 use aegis_ledger::{Archive, ArchiveError, Event, EventKind, LedgerTime, ReadAccess, SpaceId, SpaceRecord};
+use aegis_locks::Mutex;
 
 const INTERVAL_MS: u64 = 10_000;
 const INTERVALS: u64 = 30;

@@ -7,8 +7,8 @@
 use std::collections::BTreeMap;
 use std::mem;
 use std::pin::pin;
-use std::time::Duration;
 use std::sync::{Arc, MutexGuard};
+use std::time::Duration;
 
 use aegis_ledger::{Answer, BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
 use aegis_locks::Mutex;

@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use aegis_ledger::query::{BallotTree, CountedBallot};
-use aegis_locks::Mutex;
 use aegis_ledger::{Archive, ArchiveError, Ordinal};
+use aegis_locks::Mutex;
 
 /// The most ballots in all cached trees together. The largest vote fits; a ballot takes 64 bytes.
 const BALLOTS_MAX: usize = 1_000_000;

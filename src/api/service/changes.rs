@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use aegis_ledger::ProposalNo;
-use aegis_locks::Mutex;
 use aegis_ledger::query::{self, EventsPage};
+use aegis_locks::Mutex;
 use tokio::sync::Notify;
 
 use super::Service;

@@ -9,8 +9,8 @@
 use std::collections::HashMap;
 
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey, Typ};
-use aegis_locks::RwLock;
 use aegis_ledger::{AgentId, Archive, ArchiveError, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query};
+use aegis_locks::RwLock;
 
 use super::{CallerIdentity, Service};
 use crate::backend::Consistency;

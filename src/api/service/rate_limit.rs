@@ -69,7 +69,6 @@ impl<K: Ord + Clone> RateLimit<K> {
         let rested_at = table.rested_at.get(caller).map_or(now, |at| now.max(*at));
         rested_at + self.period / self.count.get()
     }
-
 }
 
 #[cfg(test)]

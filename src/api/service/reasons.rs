@@ -49,5 +49,4 @@ impl ReasonRules {
         }
         Ok(false)
     }
-
 }

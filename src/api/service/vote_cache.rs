@@ -1,12 +1,12 @@
 //! A cache for the votes that an analysis has read. Clients often ask for several pages or several analyses in a row,
 //! and the votes are then read only once.
 
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_ledger::analysis::History;
-use aegis_locks::Mutex;
 use aegis_ledger::{Archive, ArchiveError, ReadAccess, query};
+use aegis_locks::Mutex;
 
 /// How long the votes are kept after the last analysis.
 const CACHED_FOR: Duration = Duration::from_secs(60);

@@ -20,7 +20,7 @@ pub(super) struct OutcomesArgs {
     /// Group the decisions by this; `rule` is the rule of an approval
     #[arg(long, default_value = "category", value_parser =
         PossibleValuesParser::new(OutcomeGrouping::ALL.map(OutcomeGrouping::as_str))
-            .try_map(|name| OutcomeGrouping::named(&name).ok_or("unknown grouping")))]
+            .try_map(|name| OutcomeGrouping::from_word(&name).ok_or("unknown grouping")))]
     by: OutcomeGrouping,
 }
 

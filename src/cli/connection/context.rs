@@ -11,6 +11,7 @@ use aegis_client::others::is_loopback;
 use aegis_files::secret;
 use aegis_ledger::Name;
 use aegis_node::folder::AUTHORITY;
+use aegis_words::words;
 use clap::{Args as ClapArgs, ValueEnum};
 use reqwest::Url;
 use serde_json::value::RawValue;
@@ -64,30 +65,15 @@ pub(crate) struct Global {
     pub(crate) typed: Vec<GlobalOption>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum GlobalOption {
-    Endpoint,
-    TokenFile,
-    CaFile,
-    Space,
-    Stale,
-    Timeout,
-}
-
-impl GlobalOption {
-    pub(crate) const ALL: [Self; 6] =
-        [Self::Endpoint, Self::TokenFile, Self::CaFile, Self::Space, Self::Stale, Self::Timeout];
-
-    /// The option's name, without the leading hyphens.
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Endpoint => "endpoint",
-            Self::TokenFile => "token-file",
-            Self::CaFile => "ca-file",
-            Self::Space => "space",
-            Self::Stale => "stale",
-            Self::Timeout => "timeout",
-        }
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub(crate) enum GlobalOption {
+        Endpoint = "endpoint",
+        TokenFile = "token-file",
+        CaFile = "ca-file",
+        Space = "space",
+        Stale = "stale",
+        Timeout = "timeout",
     }
 }
 

@@ -35,7 +35,7 @@ pub(crate) fn read(words: Vec<OsString>) -> Result<Args, NoCommand> {
         None => Args::from_arg_matches(&matches)?,
     };
     let typed = Some(ValueSource::CommandLine);
-    let is_typed = |option: &GlobalOption| matches.value_source(&option.name().replace('-', "_")) == typed;
+    let is_typed = |option: &GlobalOption| matches.value_source(&option.as_str().replace('-', "_")) == typed;
     args.global.typed = GlobalOption::ALL.into_iter().filter(is_typed).collect();
     if let (CliCommand::Verify(verify), Some((_, matches))) = (&mut args.command, matches.subcommand()) {
         verify.prefer_typed_anchor(matches);

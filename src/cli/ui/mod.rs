@@ -12,11 +12,10 @@ mod source;
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_client::ClientError;
-use aegis_locks::Mutex;
 use aegis_client::proposing::document_of;
 use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, encryption, home};
 use aegis_crypto::SecretKey;
@@ -24,6 +23,7 @@ use aegis_explain::ProblemReason;
 use aegis_files::secret;
 use aegis_language::Language;
 use aegis_ledger::{Act, AgentId, Ordered};
+use aegis_locks::Mutex;
 use aegis_web::{ApiError, BrowserRequest, FormRefusal, HtmlPage, LogoFile, SignedForm};
 use axum::Router;
 use axum::body::{Body, to_bytes};

@@ -144,7 +144,7 @@ async fn list_all(context: &mut Context<'_>, client: &Client, me: Option<&AgentI
         let result = match approval.status.known() {
             Some(ApprovalStatus::Refused) => {
                 let status = statuses.get(&approval.approval_id).copied();
-                ApprovalEnding::of(approval, status).name().to_owned()
+                ApprovalEnding::of(approval, status).as_str().to_owned()
             }
             Some(ApprovalStatus::Pending) => "-".to_owned(),
             _ => approval.status.to_string(),

@@ -8,13 +8,13 @@
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_ledger::query::MeetingStatement;
 use aegis_ledger::{Command, LedgerTime, ProposalNo, SignatureId, SigningMessage, key, query};
+use aegis_locks::Mutex;
 use aegis_peers::NodeId;
 use futures::future::join_all;
 use tokio::sync::Notify;

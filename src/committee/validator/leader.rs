@@ -62,7 +62,7 @@ impl ValidatorLoop {
         tracing::warn!(
             node = leader.node,
             term = leader.term,
-            grievance = fault.name(),
+            grievance = fault.as_str(),
             "the validator complains about its leader"
         );
         let notice = CommitteeNotice::Complaint(Box::new(complaint.clone())).encode();
@@ -116,7 +116,7 @@ impl ValidatorLoop {
             tracing::error!(
                 node = leader.node,
                 term = leader.term,
-                grievance = fault.name(),
+                grievance = fault.as_str(),
                 complaints = count,
                 "the leader is treated as failed and cannot lead until an administrator clears it"
             );

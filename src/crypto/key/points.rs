@@ -4,8 +4,8 @@
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsPoint};
 use aegis_locks::RwLock;
+use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsPoint};
 
 use super::{IDENTITY, PUBLIC_KEY_LEN, PublicKeyError};
 

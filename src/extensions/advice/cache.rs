@@ -50,7 +50,6 @@ impl AdviceCache {
         space.last_use = uses;
         access(space)
     }
-
 }
 
 #[cfg(test)]

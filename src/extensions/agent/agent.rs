@@ -7,7 +7,6 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use aegis_answers::approvals::ApprovalDetails;
-use aegis_locks::Mutex;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
 use aegis_answers::{Target, Time};
 use aegis_client::consent::DescribedDocument;
@@ -22,6 +21,7 @@ use aegis_gate::TrustedFiles;
 use aegis_ledger::{
     AgentId, BallotAnswer, Choice, CountingSettings, Method, ProposalNo, ProposalType, Standing, Status, TieRule,
 };
+use aegis_locks::Mutex;
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;

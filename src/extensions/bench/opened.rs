@@ -1,9 +1,8 @@
 //! The proposals that a measurement opens. They are cancelled at its end.
 
-
 use aegis_client::{Client, ClientError, CommandKeys};
-use aegis_locks::Mutex;
 use aegis_ledger::{ProposalNo, Step};
+use aegis_locks::Mutex;
 use serde_json::{Value, json};
 
 use crate::error::BenchError;

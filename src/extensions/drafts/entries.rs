@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use aegis_ledger::{AgentId, IdError, ProposalNo};
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
 use crate::clock::{ReplicaId, Version};
@@ -74,24 +75,13 @@ pub(crate) struct StoredSuggestion {
     pub(crate) edit: EditKey,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum SharedKind {
-    GCounter,
-    PnCounter,
-    OrSet,
-    LwwRegister,
-}
-
-impl SharedKind {
-    pub const ALL: [Self; 4] = [Self::GCounter, Self::PnCounter, Self::OrSet, Self::LwwRegister];
-
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::GCounter => "g_counter",
-            Self::PnCounter => "pn_counter",
-            Self::OrSet => "or_set",
-            Self::LwwRegister => "lww_register",
-        }
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    pub enum SharedKind {
+        GCounter = "g_counter",
+        PnCounter = "pn_counter",
+        OrSet = "or_set",
+        LwwRegister = "lww_register",
     }
 }
 
@@ -99,8 +89,7 @@ impl FromStr for SharedKind {
     type Err = IdError;
 
     fn from_str(text: &str) -> Result<Self, IdError> {
-        let found = Self::ALL.into_iter().find(|it| it.as_str() == text);
-        found.ok_or_else(|| id_error(text, "g_counter, pn_counter, or_set or lww_register"))
+        Self::from_word(text).ok_or_else(|| id_error(text, "g_counter, pn_counter, or_set or lww_register"))
     }
 }
 

@@ -6,6 +6,7 @@ use std::str::FromStr;
 
 use aegis_crypto::Hasher;
 use aegis_ledger::{AgentId, IdError};
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
 /// Crockford's base 32, which leaves out letters that look like others.
@@ -118,25 +119,15 @@ impl NoteId {
     }
 }
 
-/// One of the three texts of a draft.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum DraftText {
-    Title,
-    Text,
-    /// This text has one option on each line.
-    Options,
-}
-
-impl DraftText {
-    pub const ALL: [Self; 3] = [Self::Title, Self::Text, Self::Options];
-
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Title => "title",
-            Self::Text => "text",
-            Self::Options => "options",
-        }
+words! {
+    /// One of the three texts of a draft.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum DraftText {
+        Title = "title",
+        Text = "text",
+        /// This text has one option on each line.
+        Options = "options",
     }
 }
 
@@ -144,7 +135,6 @@ impl FromStr for DraftText {
     type Err = IdError;
 
     fn from_str(text: &str) -> Result<Self, IdError> {
-        let found = Self::ALL.into_iter().find(|it| it.as_str() == text);
-        found.ok_or_else(|| id_error(text, "title, text or options"))
+        Self::from_word(text).ok_or_else(|| id_error(text, "title, text or options"))
     }
 }

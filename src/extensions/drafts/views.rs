@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 
 use aegis_ledger::AgentId;
+use aegis_words::words;
 
 use crate::crdt::Crdt;
 use crate::entries::{CommentAnchor, MapEntry, MapKey, StoredComment, StoredSuggestion};
@@ -28,21 +29,13 @@ pub struct CommentView {
     pub place: Option<TextRange>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SuggestionStatus {
-    Open,
-    /// This wins over a concurrent rejection, since the text has changed.
-    Accepted,
-    Rejected,
-}
-
-impl SuggestionStatus {
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Open => "open",
-            Self::Accepted => "accepted",
-            Self::Rejected => "rejected",
-        }
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum SuggestionStatus {
+        Open = "open",
+        /// This wins over a concurrent rejection, since the text has changed.
+        Accepted = "accepted",
+        Rejected = "rejected",
     }
 }
 

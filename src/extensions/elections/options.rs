@@ -1,5 +1,7 @@
 //! What the user says about a file.
 
+use aegis_words::words;
+
 /// What the user knows about an election. A reading that differs is wrong.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Expectation {
@@ -52,27 +54,31 @@ pub struct ReadOptions {
     pub expected: Expectation,
 }
 
-/// What the cells of a question say.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CellContent {
-    /// Numbers of which 1 is the best, or lists with the best first.
-    Ranks,
-    /// Numbers of which the highest is the best.
-    Scores,
-    /// Ticks, or names in no order.
-    Approvals,
-    /// One name in each cell.
-    Choices,
-    /// The parts into which voters divide their weight.
-    Shares,
+words! {
+    /// What the cells of a question say.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum CellContent {
+        /// Numbers of which 1 is the best, or lists with the best first.
+        Ranks = "ranks",
+        /// Numbers of which the highest is the best.
+        Scores = "scores",
+        /// Ticks, or names in no order.
+        Approvals = "approvals",
+        /// One name in each cell.
+        Choices = "choices",
+        /// The parts into which voters divide their weight.
+        Shares = "shares",
+    }
 }
 
-/// The rows that count if a voter has several.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RepeatedVoters {
-    First,
-    Last,
-    All,
+words! {
+    /// The rows that count if a voter has several.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum RepeatedVoters {
+        First = "first",
+        Last = "last",
+        All = "all",
+    }
 }
 
 /// An option of the command line that rules out readings.
@@ -108,16 +114,6 @@ impl ReadFlag {
             Self::Replace(from, to) => ("replace", format!("{from}={to}")),
         };
         if value.starts_with('-') { vec![format!("--{name}={value}")] } else { vec![format!("--{name}"), value] }
-    }
-}
-
-impl RepeatedVoters {
-    pub(super) const fn as_str(self) -> &'static str {
-        match self {
-            Self::First => "first",
-            Self::Last => "last",
-            Self::All => "all",
-        }
     }
 }
 
@@ -170,17 +166,5 @@ impl ReadOptions {
 
     pub(super) fn wants_approvals(&self) -> bool {
         self.cells.map_or(self.is_for_approval, |cells| cells == CellContent::Approvals)
-    }
-}
-
-impl CellContent {
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Ranks => "ranks",
-            Self::Scores => "scores",
-            Self::Approvals => "approvals",
-            Self::Choices => "choices",
-            Self::Shares => "shares",
-        }
     }
 }

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use aegis_files::state::{self, StateError};
 use aegis_language::Language;
 use aegis_ledger::AgentId;
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
 use crate::address::MailAddress;
@@ -34,26 +35,16 @@ pub enum MailPurpose {
     Warning(MailWarning),
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum MailWarning {
-    /// Somebody else has asked for a key that signs for the member.
-    KeyRequested,
-    /// A further key now signs for the member.
-    KeyAdded,
-    /// The member's address will be erased. Without this warning, an owner could end the others unnoticed.
-    ErasureOrdered,
-}
-
-impl MailWarning {
-    const ALL: [Self; 3] = [Self::KeyRequested, Self::KeyAdded, Self::ErasureOrdered];
-
-    const fn as_str(self) -> &'static str {
-        match self {
-            Self::KeyRequested => "key-requested",
-            Self::KeyAdded => "key-added",
-            Self::ErasureOrdered => "erasure-ordered",
-        }
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum MailWarning {
+        /// Somebody else has asked for a key that signs for the member.
+        KeyRequested = "key-requested",
+        /// A further key now signs for the member.
+        KeyAdded = "key-added",
+        /// The member's address will be erased. Without this warning, an owner could end the others unnoticed.
+        ErasureOrdered = "erasure-ordered",
     }
 }
 
@@ -70,7 +61,7 @@ impl QueuedName {
         match name.split_once('.')? {
             (mailbox, "first") => mailbox.parse().ok().map(Self::First),
             (member, kind) => {
-                let warning = MailWarning::ALL.into_iter().find(|it| it.as_str() == kind);
+                let warning = MailWarning::from_word(kind);
                 Some(Self::Warning(warning?, member_named(member)?))
             }
         }

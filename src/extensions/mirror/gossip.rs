@@ -15,14 +15,14 @@ mod tests;
 use std::io;
 use std::net::IpAddr;
 use std::path::Path;
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_crypto::merkle::{ProveError, SubtreeHashes};
 use aegis_files::state::StateError;
 use aegis_gossip::{CALL_TIMEOUT_MAX, CALLS_PER_SECOND_MAX, CallerLimit, Position};
+use aegis_locks::Mutex;
 use aegis_verify::{Epochs, ForkFault, ForkProof, ProvenFork, SignedHistory};
 use axum::response::{IntoResponse as _, Response};
 use bytes::Bytes;

@@ -4,6 +4,7 @@
 //! It is put into a code block, or into a card element without markup. Only the link to the page of the proposal or approval works as a link.
 
 use aegis_client::others::{read_within, reason_of, refusal, retry_after};
+use aegis_words::words;
 use reqwest::{Client, Url};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -20,16 +21,18 @@ const CHARS_MAX: usize = 4_000;
 /// Discord's flag that turns off link previews in a message.
 const SUPPRESS_EMBEDS: u32 = 1 << 2;
 
-/// A chat service, which determines the format of messages to its incoming webhook.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum ChatKind {
-    Slack,
-    /// Microsoft Teams, through a workflow.
-    Teams,
-    Discord,
-    GoogleChat,
-    Mattermost,
+words! {
+    /// A chat service, which determines the format of messages to its incoming webhook.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub(crate) enum ChatKind {
+        Slack = "Slack",
+        /// Microsoft Teams, through a workflow.
+        Teams = "Microsoft Teams",
+        Discord = "Discord",
+        GoogleChat = "Google Chat",
+        Mattermost = "Mattermost",
+    }
 }
 
 /// The domains of the hosted chat services. Any other domain is assumed to be a self-hosted Mattermost.
@@ -59,16 +62,6 @@ impl ChatKind {
             // Discord accepts Slack's message format at URLs that end in `/slack`.
             Self::Discord if url.path().ends_with("/slack") => Self::Slack,
             kind => kind,
-        }
-    }
-
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Slack => "Slack",
-            Self::Teams => "Microsoft Teams",
-            Self::Discord => "Discord",
-            Self::GoogleChat => "Google Chat",
-            Self::Mattermost => "Mattermost",
         }
     }
 

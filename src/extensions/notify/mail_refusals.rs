@@ -1,10 +1,10 @@
 //! Tells from a mail server's refusal whether the recipient is the cause, or the sender's quota.
 
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use tokio::time::Instant;
 use aegis_locks::Mutex;
+use tokio::time::Instant;
 
 use crate::outbound::DeliveryError;
 

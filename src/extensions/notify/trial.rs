@@ -54,7 +54,7 @@ async fn to_mail_server(mailer: Arc<Mailer>) -> ReceiverAnswer {
 fn name_of(address: &Address) -> String {
     match address {
         Address::Mail(_, to) => format!("mail to {}", to.email),
-        Address::Chat(chat) => format!("chat ({})", chat.kind.name()),
+        Address::Chat(chat) => format!("chat ({})", chat.kind.as_str()),
     }
 }
 

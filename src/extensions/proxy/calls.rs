@@ -1,8 +1,8 @@
 //! What the proxy remembers of the calls that it has run. Nothing here lets a call through.
 
 use std::collections::HashMap;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_ledger::ProposalNo;
 use aegis_locks::Mutex;

@@ -1,10 +1,10 @@
 //! Applies the policy to the list of tools and to each call.
 
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_mcp::front::{ProxyFront, ToolFilter};
 use aegis_locks::Mutex;
+use aegis_mcp::front::{ProxyFront, ToolFilter};
 use aegis_mcp::host_call::HostCall;
 use aegis_mcp::upstream::{CallError, UpstreamServer};
 use aegis_mcp::{CallToolResult, ErrorData, Tool, failed, said};
@@ -66,8 +66,7 @@ impl PolicyFilter {
         let changes = *self.server.changes().borrow();
         let tools = self.server.tools().await?;
         let allowed = tools.iter().filter(|tool| matches!(self.guarded.policy.access(tool), ToolAccess::Allowed));
-        *self.allowed.lock() =
-            (changes, allowed.map(|tool| tool.name.to_string()).collect());
+        *self.allowed.lock() = (changes, allowed.map(|tool| tool.name.to_string()).collect());
         Ok(tools)
     }
 

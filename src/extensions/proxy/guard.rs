@@ -243,6 +243,6 @@ fn ended(approval: &ApprovalDetails, ending: ApprovalEnding) -> CallStep {
     let id = approval.approval_id;
     not_run(match ending {
         ApprovalEnding::Refused => format!("{id} was refused. Do not try another way. {said}"),
-        ending => format!("{id} is {}. Call again to ask again.", ending.name()),
+        ending => format!("{id} is {}. Call again to ask again.", ending.as_str()),
     })
 }

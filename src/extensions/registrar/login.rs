@@ -11,9 +11,9 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
 use aegis_client::others::with_causes;
-use aegis_locks::Mutex;
 use aegis_crypto::{Digest, SecretKey};
 use aegis_language::{Text, ToText, t};
+use aegis_locks::Mutex;
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use openidconnect::core::{CoreAuthPrompt, CoreAuthenticationFlow, CoreIdToken};

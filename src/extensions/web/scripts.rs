@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_language::Language;
+use aegis_locks::Mutex;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 

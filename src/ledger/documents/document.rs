@@ -592,7 +592,7 @@ fn default_category(kind: ProposalType, action: Option<&str>) -> Category {
 }
 
 fn parse_method(text: &str) -> Result<Method, Refusal> {
-    Method::ALL.into_iter().find(|method| method.as_str() == text).ok_or_else(|| {
+    Method::from_word(text).ok_or_else(|| {
         let reason = Reason::UnknownMethod(text.chars().take(40).collect());
         Refusal::violation("method", reason)
     })

@@ -1,5 +1,6 @@
 //! The content of a ballot.
 
+use aegis_words::words;
 use serde::{Deserialize, Serialize, Serializer};
 
 use crate::types::ids::OptionId;
@@ -27,19 +28,19 @@ impl OptionNo {
     }
 }
 
-/// An answer to a yes-or-no question.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Choice {
-    For,
-    Against,
-    /// Takes part, but takes no side.
-    Abstain,
+words! {
+    /// An answer to a yes-or-no question.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Choice {
+        For = "for",
+        Against = "against",
+        /// Takes part, but takes no side.
+        Abstain = "abstain",
+    }
 }
 
 impl Choice {
-    pub const ALL: [Self; 3] = [Self::For, Self::Against, Self::Abstain];
-
     /// Parses `for`, `against`, `abstain` and the synonyms `approve` and `reject`.
     pub fn parse(text: &str) -> Option<Self> {
         match text {
@@ -47,15 +48,6 @@ impl Choice {
             "against" | "reject" => Some(Self::Against),
             "abstain" => Some(Self::Abstain),
             _ => None,
-        }
-    }
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::For => "for",
-            Self::Against => "against",
-            Self::Abstain => "abstain",
         }
     }
 }

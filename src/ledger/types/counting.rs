@@ -4,52 +4,37 @@
 //! them has a tally version of its own.
 
 use aegis_crypto::Digest;
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use crate::types::number::Ratio;
 
-/// What a tie for the last seat means.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum TieRule {
-    /// The order of the ids decides.
-    #[default]
-    ById,
-    /// None of the tied options wins.
-    Undecided,
-}
-
-impl TieRule {
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::ById => "by_id",
-            Self::Undecided => "undecided",
-        }
+words! {
+    /// What a tie for the last seat means.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum TieRule {
+        /// The order of the ids decides.
+        #[default]
+        ById = "by_id",
+        /// None of the tied options wins.
+        Undecided = "undecided",
     }
 }
 
 /// The id of the option "none of these".
 pub const NONE_OPTION: &str = "none";
 
-/// The voters of whom a winner needs a majority.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Majority {
-    /// Those who have voted for an option.
-    Absolute,
-    /// All who were present or represented when a meeting opened the vote, and all who have voted.
-    Present,
-}
-
-impl Majority {
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Absolute => "absolute",
-            Self::Present => "present",
-        }
+words! {
+    /// The voters of whom a winner needs a majority.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Majority {
+        /// Those who have voted for an option.
+        Absolute = "absolute",
+        /// All who were present or represented when a meeting opened the vote, and all who have voted.
+        Present = "present",
     }
 }
 

@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use aegis_crypto::json;
+use aegis_words::words;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::types::choice::Choice;
@@ -11,34 +12,38 @@ use crate::types::ids::Name;
 use crate::types::lifecycle::Status;
 use crate::types::number::Ratio;
 
-/// A voting method: how ballots are counted. The order of the variants is part of the stored formats.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Method {
-    /// Approved if `for` reaches the threshold among `for` and `against`.
-    SimpleMajority,
-    /// Counts like `SimpleMajority`, normally with a higher threshold.
-    SuperMajority,
-    /// Approved if every elector votes `for`.
-    Unanimous,
-    /// Ballots are weighted by their confidence. A side wins if it reaches the threshold among all ballots, abstentions
-    /// included.
-    ConfidenceWeighted,
-    /// A ballot counts as the square root of the credits spent on it. Decides between for and against, or between
-    /// options if the proposal has some.
-    Quadratic,
-    /// The option with the most votes wins.
-    Plurality,
-    /// Voters approve of any number of options. The option with the most approvals wins.
-    Approval,
-    /// Instant-runoff voting.
-    RankedChoice,
-    /// The option that beats every other option in pairwise comparisons wins (Schulze method).
-    Condorcet,
-    /// Divides a budget among options (method of equal shares).
-    Budget,
-    /// Approved once a fixed number of electors vote `for`, regardless of the others. Only approvals use it.
-    KOfN,
+words! {
+    /// A voting method: how ballots are counted. The order of the variants is part of the stored formats.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Method {
+        /// Approved if `for` reaches the threshold among `for` and `against`.
+        SimpleMajority = "simple_majority",
+        /// Counts like `SimpleMajority`, normally with a higher threshold.
+        SuperMajority = "super_majority",
+        /// Approved if every elector votes `for`.
+        Unanimous = "unanimous",
+        /// Ballots are weighted by their confidence. A side wins if it reaches the threshold among all ballots, abstentions
+        /// included.
+        ConfidenceWeighted = "confidence_weighted",
+        /// A ballot counts as the square root of the credits spent on it. Decides between for and against, or between
+        /// options if the proposal has some.
+        Quadratic = "quadratic",
+        /// The option with the most votes wins.
+        Plurality = "plurality",
+        /// Voters approve of any number of options. The option with the most approvals wins.
+        Approval = "approval",
+        /// Instant-runoff voting.
+        RankedChoice = "ranked_choice",
+        /// The option that beats every other option in pairwise comparisons wins (Schulze method).
+        Condorcet = "condorcet",
+        /// Divides a budget among options (method of equal shares).
+        Budget = "budget",
+    }
+    unlisted {
+        /// Approved once a fixed number of electors vote `for`, regardless of the others. Only approvals use it.
+        KOfN = "k_of_n",
+    }
 }
 
 /// Whether a voting method decides between options.
@@ -53,20 +58,6 @@ pub enum TakesOptions {
 }
 
 impl Method {
-    /// The methods that an author or a policy can choose.
-    pub const ALL: [Self; 10] = [
-        Self::SimpleMajority,
-        Self::SuperMajority,
-        Self::Unanimous,
-        Self::ConfidenceWeighted,
-        Self::Quadratic,
-        Self::Plurality,
-        Self::Approval,
-        Self::RankedChoice,
-        Self::Condorcet,
-        Self::Budget,
-    ];
-
     /// The method's default threshold. `None` if the method does not compare the power of two sides.
     pub fn own_threshold(self) -> Option<Ratio> {
         match self {
@@ -81,23 +72,6 @@ impl Method {
             | Self::Condorcet
             | Self::Budget
             | Self::KOfN => None,
-        }
-    }
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::SimpleMajority => "simple_majority",
-            Self::SuperMajority => "super_majority",
-            Self::Unanimous => "unanimous",
-            Self::ConfidenceWeighted => "confidence_weighted",
-            Self::Quadratic => "quadratic",
-            Self::Plurality => "plurality",
-            Self::Approval => "approval",
-            Self::RankedChoice => "ranked_choice",
-            Self::Condorcet => "condorcet",
-            Self::Budget => "budget",
-            Self::KOfN => "k_of_n",
         }
     }
 
@@ -136,171 +110,98 @@ pub enum EarlyClose {
     Settled,
 }
 
-/// The source of voting power. The power of each elector is fixed when voting opens.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum PowerSource {
-    /// Every elector has 1.
-    Equal,
-    /// The weight with which the agent is registered.
-    Weight,
-    /// The agent's reputation, from 0 to 1.
-    Reputation,
-    /// A figure from 0 to 1 that follows the reports of oracles. After the first report, small differences are ignored,
-    /// and each report changes the figure by at most 0.1.
-    Metrics,
-    /// The agent's stake, as reported by oracles.
-    Stake,
-    /// The power that the agent's [record](crate::TrackRecord) gives.
-    Record,
-}
-
-impl PowerSource {
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Equal => "equal",
-            Self::Weight => "weight",
-            Self::Reputation => "reputation",
-            Self::Metrics => "metrics",
-            Self::Stake => "stake",
-            Self::Record => "record",
-        }
+words! {
+    /// The source of voting power. The power of each elector is fixed when voting opens.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum PowerSource {
+        /// Every elector has 1.
+        Equal = "equal",
+        /// The weight with which the agent is registered.
+        Weight = "weight",
+        /// The agent's reputation, from 0 to 1.
+        Reputation = "reputation",
+        /// A figure from 0 to 1 that follows the reports of oracles. After the first report, small differences are ignored,
+        /// and each report changes the figure by at most 0.1.
+        Metrics = "metrics",
+        /// The agent's stake, as reported by oracles.
+        Stake = "stake",
+        /// The power that the agent's [record](crate::TrackRecord) gives.
+        Record = "record",
     }
 }
 
-/// The importance of a proposal. It determines the policy. Ordered from lowest to highest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Category {
-    Standard,
-    /// Changes of configuration and policies.
-    Significant,
-    /// Irreversible decisions.
-    Critical,
-    /// Emergency actions, which are decided within a day.
-    Emergency,
+words! {
+    /// The importance of a proposal. It determines the policy. Ordered from lowest to highest.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Category {
+        Standard = "standard",
+        /// Changes of configuration and policies.
+        Significant = "significant",
+        /// Irreversible decisions.
+        Critical = "critical",
+        /// Emergency actions, which are decided within a day.
+        Emergency = "emergency",
+    }
 }
 
 impl Category {
-    pub const ALL: [Self; 4] = [Self::Standard, Self::Significant, Self::Critical, Self::Emergency];
-
-    /// The name in JSON. The category's first policy has the same name.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Standard => "standard",
-            Self::Significant => "significant",
-            Self::Critical => "critical",
-            Self::Emergency => "emergency",
-        }
-    }
-
     /// The name of the policy that a new cluster uses for this category.
     pub fn first_policy(self) -> Name {
         self.as_str().parse().expect("a category's name is valid")
     }
 }
 
-/// The type of a proposal, which says what the decision changes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ProposalType {
-    ConfigurationChange,
-    /// Installs policies.
-    PolicyUpdate,
-    ModuleManagement,
-    /// Changes an agent's standing at once, for example to suspend it.
-    EmergencyAction,
-    /// Any other decision. It changes nothing in the ledger.
-    Decision,
-    /// Permits one action, once.
-    Approval,
-}
-
-impl ProposalType {
-    pub const ALL: [Self; 6] = [
-        Self::ConfigurationChange,
-        Self::PolicyUpdate,
-        Self::ModuleManagement,
-        Self::EmergencyAction,
-        Self::Decision,
-        Self::Approval,
-    ];
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::ConfigurationChange => "configuration_change",
-            Self::PolicyUpdate => "policy_update",
-            Self::ModuleManagement => "module_management",
-            Self::EmergencyAction => "emergency_action",
-            Self::Decision => "decision",
-            Self::Approval => "approval",
-        }
+words! {
+    /// The type of a proposal, which says what the decision changes.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum ProposalType {
+        ConfigurationChange = "configuration_change",
+        /// Installs policies.
+        PolicyUpdate = "policy_update",
+        ModuleManagement = "module_management",
+        /// Changes an agent's standing at once, for example to suspend it.
+        EmergencyAction = "emergency_action",
+        /// Any other decision. It changes nothing in the ledger.
+        Decision = "decision",
+        /// Permits one action, once.
+        Approval = "approval",
     }
 }
 
-/// Why texts are erased. Orders are kept for ever, so they contain no text of their own.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ErasureGround {
-    /// Somebody asked for it, usually the author.
-    #[default]
-    Request,
-    /// The text must not be published.
-    Unlawful,
-    /// The text was published by mistake.
-    Mistake,
-    /// A retention rule applies.
-    Retention,
-}
-
-impl ErasureGround {
-    pub const ALL: [Self; 4] = [Self::Request, Self::Unlawful, Self::Mistake, Self::Retention];
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Request => "request",
-            Self::Unlawful => "unlawful",
-            Self::Mistake => "mistake",
-            Self::Retention => "retention",
-        }
+words! {
+    /// Why texts are erased. Orders are kept for ever, so they contain no text of their own.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum ErasureGround {
+        /// Somebody asked for it, usually the author.
+        #[default]
+        Request = "request",
+        /// The text must not be published.
+        Unlawful = "unlawful",
+        /// The text was published by mistake.
+        Mistake = "mistake",
+        /// A retention rule applies.
+        Retention = "retention",
     }
 }
 
-/// An agent's role in its space. Each role includes the rights of the roles before it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Role {
-    /// Can only read.
-    Reader,
-    /// Can propose, vote, delegate and appeal.
-    #[default]
-    Member,
-    /// Can also open, cancel and otherwise advance other agents' proposals, and register members.
-    Manager,
-    /// Can also remove members, assign roles, issue tokens, and choose the space's policies.
-    Owner,
-}
-
-impl Role {
-    pub const ALL: [Self; 4] = [Self::Reader, Self::Member, Self::Manager, Self::Owner];
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Reader => "reader",
-            Self::Member => "member",
-            Self::Manager => "manager",
-            Self::Owner => "owner",
-        }
-    }
-}
-
-impl fmt::Display for Role {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.as_str())
+words! {
+    /// An agent's role in its space. Each role includes the rights of the roles before it.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Role {
+        /// Can only read.
+        Reader = "reader",
+        /// Can propose, vote, delegate and appeal.
+        #[default]
+        Member = "member",
+        /// Can also open, cancel and otherwise advance other agents' proposals, and register members.
+        Manager = "manager",
+        /// Can also remove members, assign roles, issue tokens, and choose the space's policies.
+        Owner = "owner",
     }
 }
 
@@ -312,41 +213,31 @@ impl FromStr for Role {
     type Err = RoleError;
 
     fn from_str(text: &str) -> Result<Self, RoleError> {
-        Self::ALL.into_iter().find(|role| role.as_str() == text).ok_or(RoleError)
+        Self::from_word(text).ok_or(RoleError)
     }
 }
 
-/// An agent's standing: whether it can vote and propose.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Standing {
-    /// Can vote and propose.
-    Active,
-    /// Was removed from the cluster, permanently.
-    Removed,
-    /// Can vote but not propose, until a decision releases it.
-    Restricted,
-    /// Can neither vote nor propose, until a decision releases it.
-    Quarantined,
-    /// Like `Quarantined`, and the case waits for arbitration.
-    Escalated,
-    /// Was excluded by a decision, permanently.
-    Terminated,
+words! {
+    /// An agent's standing: whether it can vote and propose.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Standing {
+        /// Can vote and propose.
+        Active = "active",
+        /// Was removed from the cluster, permanently.
+        Removed = "removed",
+        /// Can vote but not propose, until a decision releases it.
+        Restricted = "restricted",
+        /// Can neither vote nor propose, until a decision releases it.
+        Quarantined = "quarantined",
+        /// Like `Quarantined`, and the case waits for arbitration.
+        Escalated = "escalated",
+        /// Was excluded by a decision, permanently.
+        Terminated = "terminated",
+    }
 }
 
 impl Standing {
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Active => "active",
-            Self::Removed => "removed",
-            Self::Restricted => "restricted",
-            Self::Quarantined => "quarantined",
-            Self::Escalated => "escalated",
-            Self::Terminated => "terminated",
-        }
-    }
-
     pub const fn may_vote(self) -> bool {
         match self {
             Self::Active | Self::Restricted => true,
@@ -370,55 +261,32 @@ impl Standing {
     }
 }
 
-/// A kind of suspicious conduct. The order of the variants is part of the stored formats.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[repr(u8)]
-pub enum EvidenceKind {
-    /// The agent signed two ballots with different content in the same round.
-    Equivocation = 0,
-    /// The confidence is exactly 0 or 1, with hardly any justification.
-    ExtremeConfidence,
-    /// There is hardly any justification.
-    ThinJustification,
-    /// The agent's behaviour score is below the policy's threshold.
-    LowReputation,
-    /// An analyser reported the ballot.
-    Analysed,
-    /// The agent gives the same answer in every ballot.
-    AlwaysTheSame,
-    /// Several agents gave the same justification.
-    SharedJustification,
-    /// The agent voted like another agent on every contested proposal.
-    Lockstep,
+words! {
+    /// A kind of suspicious conduct. The order of the variants is part of the stored formats.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    #[repr(u8)]
+    pub enum EvidenceKind {
+        /// The agent signed two ballots with different content in the same round.
+        Equivocation = "equivocation",
+        /// The confidence is exactly 0 or 1, with hardly any justification.
+        ExtremeConfidence = "extreme_confidence",
+        /// There is hardly any justification.
+        ThinJustification = "thin_justification",
+        /// The agent's behaviour score is below the policy's threshold.
+        LowReputation = "low_reputation",
+        /// An analyser reported the ballot.
+        Analysed = "analysed",
+        /// The agent gives the same answer in every ballot.
+        AlwaysTheSame = "always_the_same",
+        /// Several agents gave the same justification.
+        SharedJustification = "shared_justification",
+        /// The agent voted like another agent on every contested proposal.
+        Lockstep = "lockstep",
+    }
 }
 
 impl EvidenceKind {
-    pub const ALL: [Self; 8] = [
-        Self::Equivocation,
-        Self::ExtremeConfidence,
-        Self::ThinJustification,
-        Self::LowReputation,
-        Self::Analysed,
-        Self::AlwaysTheSame,
-        Self::SharedJustification,
-        Self::Lockstep,
-    ];
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Equivocation => "equivocation",
-            Self::ExtremeConfidence => "extreme_confidence",
-            Self::ThinJustification => "thin_justification",
-            Self::LowReputation => "low_reputation",
-            Self::Analysed => "analysed",
-            Self::AlwaysTheSame => "always_the_same",
-            Self::SharedJustification => "shared_justification",
-            Self::Lockstep => "lockstep",
-        }
-    }
-
     /// Returns true if this evidence lowers the agent's reputation.
     pub const fn penalises(self) -> bool {
         match self {
@@ -455,45 +323,36 @@ impl EvidenceKind {
     }
 }
 
-/// How a round of voting, or the proposal itself, ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Outcome {
-    /// The quorum and the threshold were reached.
-    Approved,
-    /// The quorum was reached, but not the threshold.
-    Rejected,
-    NoQuorum,
-    /// The deadline passed before voting opened.
-    Expired,
-    Cancelled,
-    /// The committee found that the closing omits ballots. The electors vote again.
-    Contested,
-    /// Neither side reached the threshold.
-    NoConsensus,
-    /// Neither side reached the threshold, and the policy's arbiter decides.
-    Escalated,
-    /// Too many ballots were flagged as suspicious. An administrator must look into it.
-    Halted,
-    /// The quorum of a secret vote was reached, and the ballots can be decrypted. This is never the result of a vote,
-    /// since another closing follows.
-    Sealed,
+words! {
+    /// How a round of voting, or the proposal itself, ended.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Outcome {
+        /// The quorum and the threshold were reached.
+        Approved = "approved",
+        /// The quorum was reached, but not the threshold.
+        Rejected = "rejected",
+        NoQuorum = "no_quorum",
+        /// The deadline passed before voting opened.
+        Expired = "expired",
+        Cancelled = "cancelled",
+        /// The committee found that the closing omits ballots. The electors vote again.
+        Contested = "contested",
+        /// Neither side reached the threshold.
+        NoConsensus = "no_consensus",
+        /// Neither side reached the threshold, and the policy's arbiter decides.
+        Escalated = "escalated",
+        /// Too many ballots were flagged as suspicious. An administrator must look into it.
+        Halted = "halted",
+    }
+    unlisted {
+        /// The quorum of a secret vote was reached, and the ballots can be decrypted. This is never the result of a vote,
+        /// since another closing follows.
+        Sealed = "sealed",
+    }
 }
 
 impl Outcome {
-    /// All outcomes that a vote can end with.
-    pub const ALL: [Self; 9] = [
-        Self::Approved,
-        Self::Rejected,
-        Self::NoQuorum,
-        Self::Expired,
-        Self::Cancelled,
-        Self::Contested,
-        Self::NoConsensus,
-        Self::Escalated,
-        Self::Halted,
-    ];
-
     /// The status of a proposal whose current round has this outcome.
     pub const fn status(self) -> Status {
         match self {
@@ -506,22 +365,6 @@ impl Outcome {
             Self::NoConsensus => Status::NoConsensus,
             Self::Escalated => Status::Escalated,
             Self::Halted => Status::Halted,
-        }
-    }
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Contested => "contested",
-            Self::Sealed => "sealed",
-            other @ (Self::Approved
-            | Self::Rejected
-            | Self::NoQuorum
-            | Self::Expired
-            | Self::Cancelled
-            | Self::NoConsensus
-            | Self::Escalated
-            | Self::Halted) => other.status().as_str(),
         }
     }
 }

@@ -5,86 +5,48 @@
 
 use std::fmt::Write as _;
 
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
-/// A proposal's status.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Status {
-    /// Submitted, but voting has not opened.
-    Draft,
-    /// Open for comments, but voting has not opened.
-    Review,
-    Voting,
-    /// Voting stopped because too many ballots were flagged as suspicious.
-    Halted,
-    /// The arbiter has to decide.
-    Escalated,
-    /// Voting closed, and the proposal was approved.
-    Approved,
-    /// Voting closed, and the proposal was rejected.
-    Rejected,
-    /// Voting closed without a quorum.
-    NoQuorum,
-    /// Voting closed, and neither side reached the threshold.
-    NoConsensus,
-    /// The deadline passed before voting opened.
-    Expired,
-    Cancelled,
-    /// Approved, but electors have appealed.
-    Appealed,
-    /// The approval is final, and the decision can be carried out.
-    Implementation,
-    /// Carried out, but electors can still appeal.
-    Executed,
-    /// Carried out, and waiting for a report on the results.
-    Monitoring,
-    /// A report on the results was given. This is the end.
-    Closed,
+words! {
+    /// A proposal's status.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Status {
+        /// Submitted, but voting has not opened.
+        Draft = "draft",
+        /// Open for comments, but voting has not opened.
+        Review = "review",
+        Voting = "voting",
+        /// Voting stopped because too many ballots were flagged as suspicious.
+        Halted = "halted",
+        /// The arbiter has to decide.
+        Escalated = "escalated",
+        /// Voting closed, and the proposal was approved.
+        Approved = "approved",
+        /// Voting closed, and the proposal was rejected.
+        Rejected = "rejected",
+        /// Voting closed without a quorum.
+        NoQuorum = "no_quorum",
+        /// Voting closed, and neither side reached the threshold.
+        NoConsensus = "no_consensus",
+        /// The deadline passed before voting opened.
+        Expired = "expired",
+        Cancelled = "cancelled",
+        /// Approved, but electors have appealed.
+        Appealed = "appealed",
+        /// The approval is final, and the decision can be carried out.
+        Implementation = "implementation",
+        /// Carried out, but electors can still appeal.
+        Executed = "executed",
+        /// Carried out, and waiting for a report on the results.
+        Monitoring = "monitoring",
+        /// A report on the results was given. This is the end.
+        Closed = "closed",
+    }
 }
 
 impl Status {
-    pub const ALL: [Self; 16] = [
-        Self::Draft,
-        Self::Review,
-        Self::Voting,
-        Self::Halted,
-        Self::Escalated,
-        Self::Approved,
-        Self::Rejected,
-        Self::NoQuorum,
-        Self::NoConsensus,
-        Self::Expired,
-        Self::Cancelled,
-        Self::Appealed,
-        Self::Implementation,
-        Self::Executed,
-        Self::Monitoring,
-        Self::Closed,
-    ];
-
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Draft => "draft",
-            Self::Review => "review",
-            Self::Voting => "voting",
-            Self::Halted => "halted",
-            Self::Escalated => "escalated",
-            Self::Approved => "approved",
-            Self::Rejected => "rejected",
-            Self::NoQuorum => "no_quorum",
-            Self::NoConsensus => "no_consensus",
-            Self::Expired => "expired",
-            Self::Cancelled => "cancelled",
-            Self::Appealed => "appealed",
-            Self::Implementation => "implementation",
-            Self::Executed => "executed",
-            Self::Monitoring => "monitoring",
-            Self::Closed => "closed",
-        }
-    }
-
     /// Returns true until voting has closed or the proposal was cancelled.
     pub const fn is_active(self) -> bool {
         match self {

@@ -1,12 +1,12 @@
 //! The alarm about a configuration file that differs from the settings with which the node runs.
 
-use std::time::SystemTime;
 use std::sync::Arc;
+use std::time::SystemTime;
 
 use aegis_answers::RemedyCommand;
-use aegis_locks::Mutex;
 use aegis_answers::node::Alarm;
 use aegis_config::Config;
+use aegis_locks::Mutex;
 
 pub(crate) struct ConfigChanges {
     running: Arc<Config>,

@@ -10,14 +10,14 @@ mod signing;
 mod snapshots;
 mod undecrypted;
 
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_answers::RemedyCommand;
-use aegis_locks::Mutex;
 use aegis_answers::node::Alarm;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
+use aegis_locks::Mutex;
 use aegis_peers::Peers;
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
@@ -135,9 +135,7 @@ impl NodeAlarms {
         alarms.extend(own.and_then(|own| self.api_certificate.name_alarm(own.id.get(), &own.node.api_addr)));
         alarms.extend(self.distrusted_nodes());
         alarms.extend(self.of_files.get());
-        self.raised
-            .lock()
-            .date(&mut alarms, clock.map_or(0, |error| error.ahead_ms));
+        self.raised.lock().date(&mut alarms, clock.map_or(0, |error| error.ahead_ms));
         alarms
     }
 
@@ -202,7 +200,7 @@ impl NodeAlarms {
         self.admission.distrusted().into_iter().map(|(node, fault)| {
             let problem = format!(
                 "this node does not accept node {node} as leader, because validators reported it ({})",
-                fault.name()
+                fault.as_str()
             );
             let remedy = format!("check that node, then run {}", RemedyCommand::Trust { id: node.get() });
             Alarm::new("distrusted_node", problem).with_remedy(remedy)

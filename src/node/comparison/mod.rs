@@ -26,15 +26,15 @@ mod review;
 mod snapshots;
 mod survey;
 
-use std::sync::atomic::AtomicU64;
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 
 use aegis_answers::node::Alarm;
-use aegis_locks::Mutex;
 use aegis_committee::{Leader, SigningGate};
 use aegis_crypto::Digest;
 use aegis_crypto::claims::TablesClaims;
 use aegis_ledger::{ArchiveError, Command, Entry, Genesis, Principal};
+use aegis_locks::Mutex;
 use aegis_peers::Peers;
 use aegis_storage::Store;
 use anyhow::Result;

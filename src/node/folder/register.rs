@@ -11,6 +11,7 @@ use std::path::Path;
 use aegis_answers::cluster::Member;
 use aegis_crypto::Jwk;
 use aegis_files::secret;
+use aegis_words::words;
 use anyhow::Context as _;
 use serde::{Deserialize, Serialize};
 
@@ -83,14 +84,16 @@ pub struct RecordedNode {
     pub is_gone: bool,
 }
 
-/// The job of a node, in the order in which a restore numbers the nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum NodeJob {
-    Voter,
-    Witness,
-    Standby,
-    ReadReplica,
+words! {
+    /// The job of a node, in the order in which a restore numbers the nodes.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum NodeJob {
+        Voter = "voting node",
+        Witness = "witness",
+        Standby = "standby",
+        ReadReplica = "read replica",
+    }
 }
 
 impl NodeJob {
@@ -107,15 +110,6 @@ impl NodeJob {
     /// Returns the job of a founding member. The voting ones have the lower numbers.
     pub const fn of_founder(id: u64, voters: u64) -> Self {
         if id > voters { Self::Witness } else { Self::Voter }
-    }
-
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Voter => "voting node",
-            Self::Witness => "witness",
-            Self::Standby => "standby",
-            Self::ReadReplica => "read replica",
-        }
     }
 }
 

@@ -1,12 +1,12 @@
 //! Buffers log lines, and writes them out on a thread. No other thread touches the output, which may hang.
 
 use std::io::{self, Write};
+use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
-use std::sync::Arc;
 
-use tracing_subscriber::fmt::MakeWriter;
 use aegis_locks::{Condvar, Mutex};
+use tracing_subscriber::fmt::MakeWriter;
 
 use super::targets;
 

@@ -1,16 +1,16 @@
 //! Collects what all members report about their health, over the connections between nodes.
 
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::{NodeNumber, NodeSettings};
-use aegis_locks::Mutex;
 use aegis_answers::node::{Alarm, ClusterReadings, NodeReading};
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_explain::diagnosed_metrics;
 use aegis_ledger::query;
+use aegis_locks::Mutex;
 use aegis_peers::{Lane, NodeId, PeerMethod, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
@@ -46,8 +46,8 @@ struct PeerReading {
 
 /// The digests of the certificates for connections to other nodes.
 #[derive(Clone)]
-pub(crate) struct CertificatesInUse {
-    pub(crate) authorities: Vec<Digest>,
+pub struct CertificatesInUse {
+    pub authorities: Vec<Digest>,
     pub(crate) own: Option<Digest>,
 }
 

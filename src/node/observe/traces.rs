@@ -11,13 +11,13 @@
 use std::collections::HashMap;
 use std::env;
 use std::ops::Range;
-use std::time::{Duration, SystemTime};
 use std::sync::Arc;
+use std::time::{Duration, SystemTime};
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_fetch::client_of_others;
 use aegis_ledger::Command;
+use aegis_locks::Mutex;
 use anyhow::{Context as _, Result};
 use async_trait::async_trait;
 use bytes::Bytes;

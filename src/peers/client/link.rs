@@ -11,11 +11,11 @@
 //! ```
 
 use std::collections::BTreeMap;
-use std::time::Instant;
 use std::sync::Arc;
+use std::time::Instant;
 
-use h2::SendStream;
 use aegis_locks::Mutex;
+use h2::SendStream;
 use h2::client::{ResponseFuture, SendRequest};
 use http::Request;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
@@ -185,7 +185,6 @@ impl LoggedFailures {
     fn forget(&self, lane: Lane) {
         self.0.lock().remove(&lane);
     }
-
 }
 
 /// The task that keeps a connection open.
@@ -250,7 +249,7 @@ impl LinkTask {
         let retired = CancellationToken::new();
         self.failures = 0;
         self.logged.forget(self.lane);
-        info!(peer = %self.node, lane = self.lane.name(), "peer connected");
+        info!(peer = %self.node, lane = self.lane.as_str(), "peer connected");
         self.endpoint.observer.connected(self.node, Direction::Outbound);
         self.set_phase(LinkPhase::Up(Channel { requests, pacer, retired: retired.clone() }), None);
         let ending = tokio::select! {
@@ -277,7 +276,7 @@ impl LinkTask {
         let was_away = !had_inbound && kind == FailureKind::Connect;
         self.endpoint.observer.failed(Some(self.node), Direction::Outbound, kind);
         let delay = self.delay();
-        let (peer, lane) = (self.node, self.lane.name());
+        let (peer, lane) = (self.node, self.lane.as_str());
         if self.logged.is_new(self.lane, kind) {
             warn!(%peer, lane, error = %ErrorChain(&error), "peer unreachable");
         } else {

@@ -8,11 +8,11 @@ mod exchange;
 mod link;
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
-use bytes::Bytes;
 use aegis_locks::RwLock;
+use bytes::Bytes;
 use futures::{Stream, StreamExt as _};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
@@ -263,8 +263,6 @@ impl Pool {
         };
         PeerConnections { control: keep(Lane::Control), bulk: keep(Lane::Bulk), address, second_address }
     }
-
-
 }
 
 /// The state of the connections to a peer.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
 
-use tracing::{debug, warn};
 use aegis_locks::Mutex;
+use tracing::{debug, warn};
 
 use crate::{FailureKind, NodeId};
 
@@ -38,9 +38,9 @@ impl Rejections {
         let source = node.map_or(RejectionSource::Address(address.ip()), RejectionSource::Node);
         let peer = node.map(u64::from);
         if self.is_new(source, kind) {
-            warn!(peer, %address, kind = kind.name(), %reason, "peer rejected");
+            warn!(peer, %address, kind = kind.as_str(), %reason, "peer rejected");
         } else {
-            debug!(peer, %address, kind = kind.name(), %reason, "peer rejected again");
+            debug!(peer, %address, kind = kind.as_str(), %reason, "peer rejected again");
         }
     }
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use aegis_locks::Mutex;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio_util::sync::CancellationToken;
 
 use crate::limits::server_share;
@@ -126,7 +126,6 @@ fn try_take(semaphore: &Arc<Semaphore>, count: u32) -> Option<OwnedSemaphorePerm
 fn overloaded(bound: &str, limit: u32) -> PeerRefusal {
     PeerRefusal::new(RefusalCode::Overloaded, format_args!("the limit {bound} of {limit} is reached"))
 }
-
 
 #[cfg(test)]
 mod tests {

@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::Arc;
 
-use aegis_peers::{Membership, NodeId, PinError, StoreId};
 use aegis_locks::{Mutex, RwLock};
+use aegis_peers::{Membership, NodeId, PinError, StoreId};
 use aegis_storage::Store;
 use futures::FutureExt;
 use futures::future::BoxFuture;

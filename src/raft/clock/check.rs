@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use tokio::time::Instant;
 use aegis_locks::Mutex;
+use tokio::time::Instant;
 
 use crate::clock::Clock;
 use crate::settings::millis;

@@ -5,11 +5,11 @@
 //! these calls stay away, the leader asks the other voters whom they reach.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::{NodeId, PeerRefusal, Peers};
 use aegis_locks::Mutex;
+use aegis_peers::{NodeId, PeerRefusal, Peers};
 use bytes::Bytes;
 use futures::future::join_all;
 use tokio::sync::watch;

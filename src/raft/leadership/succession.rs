@@ -4,11 +4,11 @@
 //! sends no heartbeats. It would start an election before a target with a slow disk has won, so its elections pause.
 
 use std::cmp::Reverse;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::{NodeId, Peers};
 use aegis_locks::Mutex;
+use aegis_peers::{NodeId, Peers};
 use openraft::errors::Fatal;
 use openraft::raft::VoteRequest;
 use tokio::time::Instant;

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tokio::sync::Notify;
 use aegis_locks::Mutex;
+use tokio::sync::Notify;
 
 use crate::types::RawId;
 use crate::wire::AppendResult;

@@ -3,8 +3,8 @@
 //! Such a disk reports no error, and the durations of its syncs are only known when they end.
 
 use std::collections::VecDeque;
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_locks::Mutex;
 

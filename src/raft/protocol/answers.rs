@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use openraft::raft::AppendEntriesRequest;
 use aegis_locks::Mutex;
+use openraft::raft::AppendEntriesRequest;
 use tokio::time::Instant;
 
 use crate::admission::Admission;

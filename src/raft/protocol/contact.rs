@@ -1,11 +1,11 @@
 //! Records when each leader last sent this node an append. Raft itself names a dead leader until the next one is elected.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::NodeId;
 use aegis_locks::Mutex;
+use aegis_peers::NodeId;
 use tokio::time::Instant;
 
 #[derive(Clone, Default)]

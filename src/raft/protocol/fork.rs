@@ -7,8 +7,8 @@ use std::io;
 use std::sync::Arc;
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_ledger::query::Anchor;
+use aegis_locks::Mutex;
 use aegis_peers::NodeId;
 use aegis_storage::{LogRecord, Store};
 

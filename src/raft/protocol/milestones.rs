@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_crypto::SecretKey;
 use aegis_locks::Mutex;

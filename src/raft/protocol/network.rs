@@ -7,11 +7,11 @@
 //! openraft's own timeouts are too short for a slow link or disk, and it accepts later answers.
 
 use std::collections::VecDeque;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::{FrameStream, PeerError, Peers, RefusalCode};
 use aegis_locks::Mutex;
+use aegis_peers::{FrameStream, PeerError, Peers, RefusalCode};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::future::{BoxFuture, ready};

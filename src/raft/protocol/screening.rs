@@ -4,11 +4,11 @@
 //! them. Their silence is a reason to refuse only a learner, so a majority of the voters still needs nobody else.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_locks::Mutex;
+use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;

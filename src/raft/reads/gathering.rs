@@ -1,10 +1,10 @@
 //! Lets readers that arrive together share one barrier. A barrier costs every node a message, and wakes another thread twice.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
-use tokio::sync::watch;
 use aegis_locks::Mutex;
+use tokio::sync::watch;
 use tokio::task::yield_now;
 
 use super::BarrierError;

@@ -1,10 +1,10 @@
 //! Remembers why snapshots do not reach a follower, for the node's status.
 
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
-use aegis_peers::NodeId;
 use aegis_locks::Mutex;
+use aegis_peers::NodeId;
 
 /// A leader keeps trying, so it forgets a failure that has not come again for this long. The follower no longer needs a
 /// snapshot then.
@@ -66,7 +66,10 @@ impl TransferFailures {
     /// Ends a refusal at this stage. Earlier stages succeed again in each attempt, and must not hide it. A lack of space
     /// ends with any success, since each stage checks the space.
     pub(crate) fn passed(&self, stage: TransferStage) {
-        self.0.lock().refused.take_if(|step| step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace);
+        self.0
+            .lock()
+            .refused
+            .take_if(|step| step.stage == stage || step.refusal.cause == SnapshotRefusalCause::NoSpace);
     }
 
     /// Returns the last refusal, unless the node has got entries in another way since then.

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use aegis_peers::Peers;
 use aegis_locks::Mutex;
+use aegis_peers::Peers;
 use tokio::time::Instant;
 
 const REMEMBERED_FOR: Duration = Duration::from_mins(10);

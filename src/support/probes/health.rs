@@ -1,8 +1,8 @@
 //! The tasks of a service, and whether the service is ready.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_locks::Mutex;
 
@@ -55,5 +55,4 @@ impl ServiceHealth {
         };
         self.0.lock().iter().map(read).collect()
     }
-
 }

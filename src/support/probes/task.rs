@@ -1,11 +1,11 @@
 //! The unfinished work of one task.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
-use tokio::time::Instant;
 use aegis_locks::Mutex;
+use tokio::time::Instant;
 
 /// A task of a service. Clones share their setbacks. The default is a task that no service reports.
 #[derive(Clone, Default)]
@@ -57,7 +57,6 @@ impl WatchedTask {
     pub fn behind(&self) -> Option<Duration> {
         self.0.lock().by_id.values().filter_map(SetbackTimes::age).max()
     }
-
 }
 
 /// A piece of work that a task cannot finish. The task is behind until this value is dropped.

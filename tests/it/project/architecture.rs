@@ -35,7 +35,10 @@ const PURE: [(&str, &str); 6] = [
         "aegis-locks aegis-words aws-lc-rs base64 blake3 curve25519-dalek ed25519 ed25519-dalek frost-core frost-ed25519 \
          getrandom hex k256 num-bigint serde serde_json sha2 sha3 subtle thiserror zeroize",
     ),
-    ("ledger", "aegis-crypto aegis-locks aegis-words base64 jiff num-bigint num-integer postcard serde serde_json thiserror"),
+    (
+        "ledger",
+        "aegis-crypto aegis-locks aegis-words base64 jiff num-bigint num-integer postcard serde serde_json thiserror",
+    ),
     ("pbft", "aegis-crypto postcard serde thiserror"),
     ("gossip", "aegis-crypto serde"),
     ("drafts", "aegis-crypto aegis-ledger aegis-words postcard serde thiserror"),

@@ -179,11 +179,11 @@ impl Successors {
             let kept = place.is_kept.then(|| ", with its configuration and its keys".to_owned());
             let old = old.map(|old| format!(", in place of node {} at {}", old.id, old.api_address));
             let rest: String = zone.chain(old).chain(kept).collect();
-            let (id, role, address) = (place.id, place.role.name(), &place.api_address);
+            let (id, role, address) = (place.id, place.role.as_str(), &place.api_address);
             text += &format!("\n  node {id}: {role} at {address}{}", plain(&rest));
         }
         for (job, member) in &self.dropped {
-            text += &format!("\n  No node takes the place of the {} {}.", job.name(), plain(&member.name));
+            text += &format!("\n  No node takes the place of the {} {}.", job.as_str(), plain(&member.name));
         }
         text
     }
@@ -201,7 +201,7 @@ fn kept_member(node: &mut NodePlan, present: &PresentNode, known: &[SavedMember]
     match known.iter().find(is_there) {
         Some(member) if member.voter == (node.job == NodeJob::Voter) => Ok(member.clone()),
         Some(_) => {
-            Err(refused(&format!("was no {}", node.job.name())).advise("name the hosts of the voting nodes first"))
+            Err(refused(&format!("was no {}", node.job.as_str())).advise("name the hosts of the voting nodes first"))
         }
         None if !listen.is_unspecified() && host.parse().is_ok_and(|ip: std::net::IpAddr| ip != listen) => {
             Err(refused(&format!("listens at {listen}")).advise("correct the addresses in its node.toml"))

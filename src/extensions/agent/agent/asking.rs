@@ -85,7 +85,7 @@ impl ModelAgent {
         let approval = self.client.approval(id).await?;
         if approval.status != ApprovalStatus::Approved {
             let status = if approval.status == ApprovalStatus::Refused {
-                read_ending(&self.client, &approval).await?.name().to_owned()
+                read_ending(&self.client, &approval).await?.as_str().to_owned()
             } else {
                 approval.status.to_string()
             };

@@ -49,7 +49,7 @@ impl ModelAgent {
             answer["approved"] = json!(is_approved && certified.is_none_or(|it| it == Outcome::Approved));
             answer["used"] = json!(approval.status == ApprovalStatus::Used);
             if approval.status == ApprovalStatus::Refused {
-                answer["ending"] = json!(read_ending(&self.client, &approval).await?.name());
+                answer["ending"] = json!(read_ending(&self.client, &approval).await?.as_str());
             }
             answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
             return Ok(answer);

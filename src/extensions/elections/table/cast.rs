@@ -72,7 +72,7 @@ pub(super) fn election(table: &ElectionTable<'_>, reading: ChosenReading) -> Res
     details.extend(reading.other_columns(table));
     let source = &table.source;
     election.reading.table = Some(TableReading {
-        program: source.head.program.map(FormProgram::name),
+        program: source.head.program.map(FormProgram::as_str),
         cells: reading.cells.content,
         meaning: reading.cells.meaning,
         columns: columns.iter().map(|column| title(&column.label()).unwrap_or_default()).collect(),

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use aegis_spreadsheets::SheetRow;
+use aegis_words::words;
 
 use super::cells::is_mark;
 use super::heading::{letters, numbered};
@@ -31,13 +32,15 @@ const LIME_SURVEY: &str = "responseid id datesubmitted submitdate lastpage start
                            startdate datelastaction datestamp ipaddress ipaddr referrerurl refurl totaltime interviewtime";
 const SNAPSHOT: &str = "address timestamp authoripfshash reason";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum FormProgram {
-    Microsoft,
-    SurveyMonkey,
-    Qualtrics,
-    LimeSurvey,
-    Snapshot,
+words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub(super) enum FormProgram {
+        Microsoft = "Microsoft Forms",
+        SurveyMonkey = "SurveyMonkey",
+        Qualtrics = "Qualtrics",
+        LimeSurvey = "LimeSurvey",
+        Snapshot = "Snapshot",
+    }
 }
 
 #[derive(Clone, Default)]
@@ -75,16 +78,6 @@ impl FormProgram {
             _ if has("responseid") && has("recordeddate distributionchannel") => Self::Qualtrics,
             _ => return None,
         })
-    }
-
-    pub(super) const fn name(self) -> &'static str {
-        match self {
-            Self::Microsoft => "Microsoft Forms",
-            Self::SurveyMonkey => "SurveyMonkey",
-            Self::Qualtrics => "Qualtrics",
-            Self::LimeSurvey => "LimeSurvey",
-            Self::Snapshot => "Snapshot",
-        }
     }
 
     fn owns(self, heading: &str) -> bool {

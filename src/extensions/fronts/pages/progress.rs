@@ -5,15 +5,15 @@
 
 use std::collections::HashMap;
 use std::net::{IpAddr, Ipv4Addr};
-use std::time::Duration;
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_api::front::PageReader;
-use aegis_locks::Mutex;
 use aegis_crypto::Digest;
 use aegis_http::RequestSource;
 use aegis_language::Language;
 use aegis_ledger::ProposalNo;
+use aegis_locks::Mutex;
 use aegis_web::{ApiError, CLUSTER_PAGE, HtmlPage};
 use http::request::Parts;
 use tokio::sync::watch;

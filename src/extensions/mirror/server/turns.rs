@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv6Addr};
 use std::sync::Arc;
 
-use axum::response::Response;
 use aegis_locks::Mutex;
+use axum::response::Response;
 use http::StatusCode;
 
 use crate::problem::try_later;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use aegis_language::t;
-use aegis_locks::Mutex;
 use aegis_ledger::SpaceId;
+use aegis_locks::Mutex;
 use http::StatusCode;
 
 use crate::refusal::{JoinRefusal, refusal};

@@ -3,12 +3,11 @@
 //! A member gets mail only if two things have happened: the member has chosen the address with a signed request, and
 //! somebody has used a link that was mailed to this address. An owner who types an address has done neither.
 
-
 use aegis_client::others::with_causes;
-use aegis_locks::Mutex;
 use aegis_files::state::StateError;
 use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::AgentId;
+use aegis_locks::Mutex;
 use aegis_mailing::{
     InvalidMailAddress, MailAddress, MailFolder, MailLinks, MailPurpose, MailSubscription, MailboxTag, QueuedMail,
     QueuedName, SpaceMail,

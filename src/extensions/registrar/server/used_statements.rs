@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::Digest;
-use aegis_locks::Mutex;
 use aegis_language::t;
 use aegis_ledger::AgentId;
+use aegis_locks::Mutex;
 use http::StatusCode;
 
 use crate::refusal::{JoinRefusal, not_signed, refusal};

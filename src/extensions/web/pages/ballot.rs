@@ -71,7 +71,7 @@ impl BallotView {
         let is_foreign_none =
             |label: &str| label != none_in(shell.language) && Language::all().any(|it| label == none_in(it));
         let labels = OptionLabels::of(proposal);
-        let method = Method::ALL.into_iter().find(|method| method.as_str() == terms.method);
+        let method = Method::from_word(&terms.method);
         let has_options = !proposal.options().is_empty();
         let kind = match method {
             Some(Method::Plurality) => BallotKind::One,

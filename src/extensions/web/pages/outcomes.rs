@@ -101,7 +101,7 @@ impl OutcomeChart {
 
 pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let space = listed_space(api, &mut shell, request).await?;
-    let by = request.parameter("by").and_then(|by| OutcomeGrouping::named(&by)).unwrap_or_default();
+    let by = request.parameter("by").and_then(|by| OutcomeGrouping::from_word(&by)).unwrap_or_default();
     let target = outcomes::READ.target().with("by", by.as_str());
     let found = read(api, target.with_some("space", space.as_ref())).await?;
     let authors = found.groups.iter().filter(|_| by == OutcomeGrouping::Author);
@@ -113,7 +113,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
             (None, _) => t!("outcomes-no-rule"),
             (Some(id), OutcomeGrouping::Author) => names.of(id).label().to_text(),
             (Some(name), OutcomeGrouping::Category) => {
-                let category = Category::ALL.into_iter().find(|it| it.as_str() == name);
+                let category = Category::from_word(name);
                 category.map_or_else(|| Text::untranslated(name), category_name).capitalised()
             }
             (Some(name), OutcomeGrouping::Rule) => name.to_text(),

@@ -97,5 +97,4 @@ impl SpaceNames {
         };
         Ok(space.filter(|space| space.name == *name && !space.is_deleted))
     }
-
 }

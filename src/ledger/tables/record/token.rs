@@ -1,8 +1,7 @@
 //! Bearer tokens.
 
-use std::fmt;
-
 use aegis_crypto::Digest;
+use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
 use super::Record;
@@ -11,29 +10,15 @@ use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{AgentId, LedgerTime};
 
-/// The role of a token that does not belong to an agent. Each role includes the rights of the one before it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum TokenRole {
-    /// Can read, even if the cluster allows reading only with a token.
-    Reader,
-    /// Can look after nodes and snapshots.
-    Operator,
-}
-
-impl TokenRole {
-    /// The name in JSON.
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Reader => "reader",
-            Self::Operator => "operator",
-        }
-    }
-}
-
-impl fmt::Display for TokenRole {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.as_str())
+words! {
+    /// The role of a token that does not belong to an agent. Each role includes the rights of the one before it.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum TokenRole {
+        /// Can read, even if the cluster allows reading only with a token.
+        Reader = "reader",
+        /// Can look after nodes and snapshots.
+        Operator = "operator",
     }
 }
 

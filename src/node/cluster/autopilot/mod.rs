@@ -7,14 +7,14 @@ mod plan;
 mod steps;
 mod zones;
 
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::{AutopilotStatus, NodeNumber, SilentVoter, Standby};
-use aegis_locks::Mutex;
 use aegis_api::ClusterOperator;
 use aegis_config::{AutopilotConfig, Config};
 use aegis_ledger::{LearnerRecord, MemberChange};
+use aegis_locks::Mutex;
 use aegis_peers::NodeId;
 use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState, RaftNode};
 use tokio::time::{MissedTickBehavior, interval};

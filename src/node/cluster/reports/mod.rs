@@ -8,16 +8,16 @@ mod protocol;
 mod seats;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::{Duration, Instant};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::NodeNumber;
-use aegis_locks::Mutex;
 use aegis_api::ChangeError;
 use aegis_committee::SeatDelays as _;
 use aegis_config::AutopilotConfig;
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Level, codec};
+use aegis_locks::Mutex;
 use aegis_peers::{FailureKind, NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::{RaftMemberRole, RaftNode};
 use aegis_storage::Store;

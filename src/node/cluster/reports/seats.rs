@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use aegis_answers::cluster::NodeNumber;
-use aegis_locks::Mutex;
 use aegis_committee::{PresenceChallenge, SeatHandle, SeatPresence};
 use aegis_crypto::{PublicKey, SeatNo};
 use aegis_ledger::{Genesis, SeatRecord, query};
+use aegis_locks::Mutex;
 use aegis_peers::NodeId;
 use aegis_raft::RaftNode;
 use aegis_storage::Store;

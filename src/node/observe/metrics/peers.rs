@@ -11,7 +11,7 @@ impl PeerMetrics {
     /// first appears with the value 1.
     pub(super) fn new() -> Self {
         for kind in FailureKind::ALL {
-            failures(*kind).absolute(0);
+            failures(kind).absolute(0);
         }
         Self
     }
@@ -24,5 +24,5 @@ impl TransportObserver for PeerMetrics {
 }
 
 fn failures(kind: FailureKind) -> metrics::Counter {
-    catalogue::PEER_FAILURES.with([("kind", kind.name())])
+    catalogue::PEER_FAILURES.with([("kind", kind.as_str())])
 }

@@ -70,7 +70,7 @@ impl SeatMetrics {
             alarm
         };
         let dropped = |why: Dropped| {
-            let reason = [("reason", why.name())];
+            let reason = [("reason", why.as_str())];
             started(catalogue::COMMITTEE_DROPPED.with(own().chain(reason)))
         };
         for reason in REASONS {
@@ -212,7 +212,7 @@ impl ValidatorObserver for SeatMetrics {
 
     fn complained(&self, seat: SeatNo, fault: LeaderFault) {
         let seat = seat.to_string();
-        let labels = [("seat", &*seat), ("grievance", fault.name())];
+        let labels = [("seat", &*seat), ("grievance", fault.as_str())];
         catalogue::COMMITTEE_COMPLAINTS.with(self.own().chain(labels)).increment(1);
     }
 

@@ -236,6 +236,6 @@ async fn the_observer_receives_payload_sizes() {
 
 #[test]
 fn failure_kinds_have_distinct_names() {
-    let names: BTreeSet<_> = FailureKind::ALL.iter().map(|kind| kind.name()).collect();
+    let names: BTreeSet<_> = FailureKind::ALL.iter().map(|kind| kind.as_str()).collect();
     assert_eq!(names.len(), FailureKind::ALL.len());
 }

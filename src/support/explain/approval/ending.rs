@@ -2,21 +2,24 @@
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_ledger::Status;
+use aegis_words::words;
 
 use super::{listed, with_reasons};
 
-/// The reason why an approval was not given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ApprovalEnding {
-    /// Too many approvers have refused: the others cannot reach the required number.
-    Refused,
-    /// Too few approvers have answered before the deadline.
-    TooLate,
-    /// The requester or an administrator has withdrawn the approval.
-    Withdrawn,
-    /// Enough approvers agreed, but the approval was withdrawn, an approver has left, or the committee found that an
-    /// answer was left out of the count.
-    Void,
+words! {
+    /// The reason why an approval was not given.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum ApprovalEnding {
+        /// Too many approvers have refused: the others cannot reach the required number.
+        Refused = "refused",
+        /// Too few approvers have answered before the deadline.
+        TooLate = "expired",
+        /// The requester or an administrator has withdrawn the approval.
+        Withdrawn = "withdrawn",
+        /// Enough approvers agreed, but the approval was withdrawn, an approver has left, or the committee found that an
+        /// answer was left out of the count.
+        Void = "void",
+    }
 }
 
 impl ApprovalEnding {
@@ -32,16 +35,6 @@ impl ApprovalEnding {
             Some(Status::Cancelled) => Self::Withdrawn,
             _ if can_succeed => Self::TooLate,
             _ => Self::Refused,
-        }
-    }
-
-    /// The ending in one word, for lists.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Refused => "refused",
-            Self::TooLate => "expired",
-            Self::Withdrawn => "withdrawn",
-            Self::Void => "void",
         }
     }
 

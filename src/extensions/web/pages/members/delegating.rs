@@ -73,7 +73,7 @@ fn subject(scope: &Extensible<DelegationScope>) -> Text {
     let Some((_, name)) = scope.split_once(':') else {
         return t!("delegate-subject-everything");
     };
-    match Category::ALL.into_iter().find(|category| category.as_str() == name) {
+    match Category::from_word(name) {
         Some(category) => t!("delegate-proposals", category = category_name(category)),
         None if name == ProposalType::Decision.as_str() => t!("delegate-decision-proposals"),
         None => t!("delegate-proposals-of-type", kind = Text::untranslated(name.replace('_', " "))),
