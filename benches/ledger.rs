@@ -214,7 +214,7 @@ fn decided(voters: u32) -> Tables {
         .map(|n| Elector { agent: AgentNo(n), id: format!("a{n}").parse().unwrap(), ..elector.clone() })
         .collect();
     let core = CoreRecord { agents: voters, ..query::core(&tables).unwrap() };
-    let mut changes = vec![core.put(Vec::new()), electorate.put(key::number(DECISIONS))];
+    let mut changes = vec![core.put(()), electorate.put((ProposalNo(DECISIONS), 0))];
     for no in 1..=DECISIONS {
         let answered = |n: u32| {
             let follows = Digest::of(format!("{no} {n}")).as_bytes()[0] > 25;
@@ -230,7 +230,7 @@ fn decided(voters: u32) -> Tables {
         };
         let answers = AnswersRecord { answers: (1..=voters).map(answered).collect() };
         let closing = ClosingRecord { proposal: ProposalNo(no), ballots: voters.into(), ..closing.clone() };
-        changes.extend([answers.put(key::number(no)), closing.put(key::number(no))]);
+        changes.extend([answers.put((ProposalNo(no), 0)), closing.put(Ordinal(no))]);
     }
     tables.write(changes);
     tables

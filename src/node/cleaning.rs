@@ -153,7 +153,7 @@ impl FileCleaner {
 
 async fn remove_shares(store: Store, failure: CleaningFailure) {
     // The node may have stopped right after a deletion, and older versions never removed shares from the files.
-    let queue = KeyQueueRecord::read(&store.view(), &[]);
+    let queue = KeyQueueRecord::read(&store.view(), ());
     let has_made_no_key = queue.is_ok_and(|queue| queue.is_none_or(|queue| queue.last_key == 0));
     if !has_made_no_key {
         store.request_committee_cleaning();

@@ -46,7 +46,7 @@ pub(crate) fn check_entry(
         supersedes: statement.supersedes,
         audit_entry: statement.audit_entry,
     };
-    let bytes = record.put(Vec::new()).value.unwrap_or_default();
+    let bytes = record.encode();
     let payload = Hasher::tagged("aegis/closing/1").bytes(&bytes).finish();
     let texts = [
         ("entry's principal", entry.principal.as_str(), "system"),

@@ -1,7 +1,7 @@
 //! The looks of the cluster and of spaces, and their logos.
 
 use aegis_answers::looks::{self, Look, Looks};
-use aegis_ledger::{DEFAULT_SPACE, Image, Record as _, SpaceRecord, key, query};
+use aegis_ledger::{DEFAULT_SPACE, Image, Record as _, SpaceRecord, query};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -26,7 +26,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         id => {
             let unknown = || Problem::not_found("there is no space with this id");
             let id = id.parse().map_err(|_| unknown())?;
-            let space = SpaceRecord::read(archive, &key::space(&id))?.ok_or_else(unknown)?;
+            let space = SpaceRecord::read(archive, &id)?.ok_or_else(unknown)?;
             Some(Look::new(space.name, query::look(archive, Some(&id))?))
         }
     };

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use aegis_answers::people::{self, Group, GroupList, IDS_MAX, NamedAgent, NamedSpace, PersonList, PersonNames};
 use aegis_answers::{Time, schema};
-use aegis_ledger::{AgentId, AgentRecord, Archive, ArchiveError, LogIndex, Name, Record as _, SpaceRecord, key, query};
+use aegis_ledger::{AgentId, AgentRecord, Archive, ArchiveError, LogIndex, Name, Record as _, SpaceRecord, query};
 
 use crate::backend::Consistency;
 use crate::directory::{Directories, Directory, MemberFilter};
@@ -193,7 +193,7 @@ async fn answer_about_space<T: serde::Serialize + Send + 'static>(
     let view = call.read(consistency).await?;
     let (index, access) = (view.index, call.read_access());
     let space = match access.only.as_ref().unwrap_or(&access.own) {
-        Some(id) => SpaceRecord::read(&*view.archive, &key::space(id))?,
+        Some(id) => SpaceRecord::read(&*view.archive, id)?,
         None => None,
     };
     if !access.sees(space.as_ref()) {

@@ -190,9 +190,9 @@ async fn the_minutes_name_a_member_who_was_a_reader_for_one_vote() {
 }
 
 fn alter<R: Record>(room: &mut Room, row_key: Vec<u8>, change: impl FnOnce(&mut R)) {
-    let mut record = R::read(&room.world.tables, &row_key).unwrap().unwrap();
+    let mut record = R::read_row(&room.world.tables, &row_key).unwrap().unwrap();
     change(&mut record);
-    room.world.tables.write(vec![record.put(row_key)]);
+    room.world.tables.write(vec![record.put_row(row_key)]);
 }
 
 /// Appends an entry to the log, and lets an open vote end a number of seconds from now.
@@ -201,11 +201,11 @@ fn forge(room: &mut Room, no: ProposalNo, entries: &[MeetingEntry], seconds: u64
     let row_key = room.world.tables.get(Table::MeetingKeys, room.id.as_bytes()).unwrap().unwrap();
     let meeting = &mut record.meeting;
     for entry in entries {
-        room.world.tables.write(vec![entry.put([&row_key[..], &meeting.entries.to_be_bytes()].concat())]);
+        room.world.tables.write(vec![entry.put_row([&row_key[..], &meeting.entries.to_be_bytes()].concat())]);
         (meeting.entries, meeting.root) = (meeting.entries + 1, entry.root_after(meeting.root));
     }
     let (entries, root, at) = (meeting.entries, meeting.root, LedgerTime(room.world.now));
-    room.world.tables.write(vec![record.put(row_key)]);
+    room.world.tables.write(vec![record.put_row(row_key)]);
     alter(room, key::proposal(no), |vote: &mut ProposalRecord| {
         let terms = vote.frozen.as_mut().unwrap().meeting.as_mut().unwrap();
         *terms = MeetingTerms { entries, root, last_call: Some(LastCall { at, ends: at.plus_s(seconds) }), ..*terms };

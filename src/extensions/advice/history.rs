@@ -208,7 +208,7 @@ pub(crate) fn approved_by(archive: &dyn Archive, request: ProposalNo) -> Result<
 }
 
 pub(crate) fn space_of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<SpaceId>, ArchiveError> {
-    let space = ProposalSpace::read(archive, &key::proposal(no))?;
+    let space = ProposalSpace::read(archive, no)?;
     Ok(space.map(|ProposalSpace(id)| id))
 }
 
@@ -225,7 +225,7 @@ pub(crate) fn newest_records(
     });
     let mut records = search(archive, space, searched_to, None)?;
     for no in known.into_iter().take(PROPOSALS_MAX - records.len()) {
-        records.extend(ProposalRecord::read(archive, &key::proposal(no))?);
+        records.extend(ProposalRecord::read(archive, no)?);
     }
     cache.with(space, |cached| {
         // A reader who may not see the space finds nothing, and must not record that.

@@ -9,7 +9,7 @@ use aegis_answers::proposals::PlannedReview;
 use aegis_answers::{Text, Time};
 use aegis_ledger::query::{self, ProposalFilter};
 use aegis_ledger::{
-    Archive, ArchiveError, LedgerTime, ProposalRecord, ProposalSettings, ProposalType, Record, SpaceId, Status, key,
+    Archive, ArchiveError, LedgerTime, ProposalRecord, ProposalSettings, ProposalType, Record, SpaceId, Status,
 };
 
 use crate::history::space_of;
@@ -83,7 +83,7 @@ impl OutcomeQuery {
             OutcomeGrouping::Category => Some(record.category.as_str().to_owned()),
             OutcomeGrouping::Author => Some(record.author.to_string()),
             OutcomeGrouping::Rule => {
-                let settings = <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?;
+                let settings = <ProposalSettings as Record>::read(archive, record.no)?;
                 settings.and_then(|settings| Some(settings.rule?.name.to_string()))
             }
         })

@@ -6,7 +6,7 @@ use aegis_crypto::claims::AgentType;
 use crate::memory::state::Ledger;
 use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
-use crate::tables::record::{AgentSummary, AppealRecord, ProposalRecord, key};
+use crate::tables::record::{AgentSummary, AppealRecord, ProposalRecord};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::{AgentId, ProposalNo, SpaceId};
 use crate::types::kinds::Role;
@@ -161,7 +161,7 @@ impl Ledger {
         if named.any(is_here) || !self.owns(by, Some(&space)) {
             return Ok(false);
         }
-        let appeal = tx.read::<AppealRecord>(&key::proposal(record.no))?;
+        let appeal = tx.read::<AppealRecord>(record.no)?;
         Ok(!appeal.map_or(Ok(false), |appeal| tx.has_appealed(record.no, &appeal, id))?)
     }
 

@@ -36,8 +36,7 @@ impl Ledger {
         let Some(request) = request else {
             return Ok(None);
         };
-        let record_key = key::request(principal, &request.key);
-        let Some(record) = RequestRecord::read(tx.archive, &record_key)? else {
+        let Some(record) = RequestRecord::read(tx.archive, (principal, &request.key))? else {
             return Ok(None);
         };
         if record.expires() <= tx.time {
@@ -70,7 +69,7 @@ pub(crate) fn store_answer(
     let record_key = key::request(principal, &request.key);
     let record = RequestRecord { body: request.body, answer: answer.clone() };
     tx.mark(Table::RequestExpiry, key::request_expiry(record.expires(), &record_key));
-    tx.put(record_key, &record);
+    tx.put_row(record_key, &record);
     Ok(())
 }
 
@@ -79,7 +78,7 @@ pub(crate) fn store_answer(
 fn forget(tx: &mut Transaction<'_>, expiry: Vec<u8>) -> Result<(), ArchiveError> {
     if let Some((expires, request)) = expiry.split_first_chunk::<8>() {
         let expires = LedgerTime(u64::from_be_bytes(*expires));
-        let record = tx.read::<RequestRecord>(request)?;
+        let record = tx.read_row::<RequestRecord>(request)?;
         if record.is_some_and(|record| record.expires() == expires) {
             tx.delete(Table::Requests, request.to_vec());
         }

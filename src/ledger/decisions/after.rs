@@ -22,9 +22,8 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, Record, SignerUse, Tally, key,
+    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, Record, SignerUse, Tally, key, record,
 };
-use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::{Category, Outcome, ProposalType, RoundCause};
@@ -41,10 +40,7 @@ pub struct RulingRecord {
     pub statement: Option<String>,
 }
 
-impl Record for RulingRecord {
-    const TABLE: Table = Table::Rulings;
-    const NAME: &'static str = "ruling";
-}
+record!(RulingRecord in Rulings, "ruling", key::closing(ordinal: Ordinal));
 
 /// A report on the results of a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,10 +54,7 @@ pub struct EffectivenessRecord {
     pub at: LedgerTime,
 }
 
-impl Record for EffectivenessRecord {
-    const TABLE: Table = Table::Effectiveness;
-    const NAME: &'static str = "effectiveness report";
-}
+record!(EffectivenessRecord in Effectiveness, "effectiveness report", key::proposal(no: ProposalNo));
 
 impl ProposalRecord {
     /// Returns the change of the committee that the proposal asks for.
@@ -129,7 +122,7 @@ impl Operation for Rule {
         let outcome = if approve { Outcome::Approved } else { Outcome::Rejected };
         let digest = Digest::of(&ruling.document);
         ledger.close_again(tx, record, outcome, Some(digest))?;
-        tx.put(key::number(ledger.core.closings), &ruling);
+        tx.put(Ordinal(ledger.core.closings), &ruling);
         Ok(Receipt::Stepped { proposal: no, status: outcome.status() })
     }
 }
@@ -201,7 +194,7 @@ impl Operation for ReportEffect {
         Self::admit(ledger, tx, caller, PermissionSubject::Proposal(&record), refused)?;
         let at = tx.time;
         let by = caller.by.clone();
-        tx.put(key::proposal(no), &EffectivenessRecord { effective, report, by, at });
+        tx.put(no, &EffectivenessRecord { effective, report, by, at });
         ledger.move_to(tx, &mut record, Status::Closed);
         Ok(Receipt::Stepped { proposal: no, status: Status::Closed })
     }
@@ -237,7 +230,7 @@ impl Ledger {
         }
         match closing.outcome {
             Outcome::Halted => {
-                tx.put(key::proposal(record.no), &record);
+                tx.put(record.no, &record);
                 return Ok(());
             }
             Outcome::Escalated => {
@@ -274,7 +267,7 @@ impl Ledger {
 
     /// Stores a proposal, and adds it to the agenda if it has an automatic step.
     fn store_pending(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), ArchiveError> {
-        tx.put(key::proposal(record.no), &record);
+        tx.put(record.no, &record);
         if record.next_at.is_some() {
             let space = tx.space_of(record.no)?;
             self.agenda.enter(tx, record, space);
@@ -322,15 +315,15 @@ impl Ledger {
     /// Undoes the changes of an emergency action that was carried out at once but not approved again after an appeal.
     fn undo_emergency_action(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) -> Result<(), ArchiveError> {
         let no = record.no;
-        let undo = tx.read::<UndoRecord>(&key::proposal(no))?;
+        let undo = tx.read::<UndoRecord>(no)?;
         if let Some(undo) = undo.filter(|_| record.executed_at.is_some()) {
-            tx.delete(Table::Undo, key::proposal(no));
+            tx.remove::<UndoRecord>(no);
             self.apply_effect(tx, no, undo.effect)?;
             let payload = Digest::of(no.to_string());
             let space = tx.space_of(record.no)?;
             self.chain(tx, "system", "compensation", payload, "ok", space);
         }
-        tx.put(key::proposal(no), &record);
+        tx.put(no, &record);
         Ok(())
     }
 
@@ -345,7 +338,7 @@ impl Ledger {
             self.chain(tx, "system", "execution", record.digest, "ok", space);
         }
         if let Some(effect) = self.apply_effect(tx, no, effect)? {
-            tx.put(key::proposal(no), &UndoRecord { effect });
+            tx.put(no, &UndoRecord { effect });
         }
         Ok(())
     }
@@ -364,7 +357,7 @@ impl Ledger {
                 Ok(for_signer) => self.execute(tx, record, for_signer),
                 // The signer does not accept the decision. The step `execute` returns the reason.
                 Err(_) => {
-                    tx.put(key::proposal(no), &record);
+                    tx.put(no, &record);
                     Ok(())
                 }
             },
@@ -440,7 +433,7 @@ impl Ledger {
         }
         if record.kind == ProposalType::Approval && self.core.level.ignores_lapsed_approvals() {
             self.check_approvals_are_valid(tx, &record)?;
-            let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+            let settings = tx.read::<ProposalSettings>(no)?;
             let space = tx.space_of(no)?;
             check_required_rule(tx.archive, space.as_ref(), &settings.unwrap_or_default())?;
         }
@@ -474,7 +467,7 @@ impl Ledger {
             return Ok(());
         }
         let missing = |what: &str| ArchiveError { reason: format!("{no} is voted on again and has no {what}") };
-        let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.ok_or_else(|| missing("closing"))?;
+        let closing = tx.read::<ClosingRecord>(ordinal)?.ok_or_else(|| missing("closing"))?;
         let mut electorate = tx.electorate(no)?.ok_or_else(|| missing("electorate"))?;
         let frozen = record.frozen.as_mut().ok_or_else(|| missing("record of its opening"))?;
         let period_ms = frozen.round_ms().max(frozen.round_ms_min(begins == RoundCause::Appeal));
@@ -517,7 +510,7 @@ impl Ledger {
         let earlier = record.earlier_ballots;
         let mut voting = self.fresh_voting(&electorate, frozen, earlier, hides_answers);
         self.record_absent_electors(tx, &record, &electorate, &mut voting);
-        tx.put(key::proposal(no), &voting.poll.tally());
+        tx.put(no, &voting.poll.tally());
         self.agenda.begin_voting(record, voting);
         self.repeat_in_meeting(tx, no)
     }
@@ -538,7 +531,7 @@ impl Ledger {
             self.move_to(tx, &mut record, Status::Cancelled);
         }
         record.next_at = None;
-        tx.put(key::proposal(record.no), &record);
+        tx.put(record.no, &record);
         Ok(())
     }
 
@@ -550,7 +543,7 @@ impl Ledger {
     ) -> Result<Option<ProposalRecord>, ArchiveError> {
         match self.agenda.get(no) {
             Some(open) => Ok(Some(open.record.clone())),
-            None => tx.read::<ProposalRecord>(&key::proposal(no)),
+            None => tx.read::<ProposalRecord>(no),
         }
     }
 

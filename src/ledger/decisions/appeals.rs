@@ -61,7 +61,7 @@ impl Operation for Appeal {
         if record.is_second || tx.time > until {
             return Err(Refusal::TooLate { proposal: no, action: Reason::AppealedAgainst, until }.into());
         }
-        let existing = tx.read::<AppealRecord>(&key::proposal(no))?;
+        let existing = tx.read::<AppealRecord>(no)?;
         let joins_appeal = record.status == Status::Appealed;
         let mut appeal = existing.unwrap_or_else(|| AppealRecord {
             appellants: Vec::new(),
@@ -75,7 +75,7 @@ impl Operation for Appeal {
         }
         if appeal.appellants.len() < APPELLANTS_MAX {
             appeal.appellants.push(Appellant { agent, grounds, at: tx.time });
-            tx.put(key::proposal(no), &appeal);
+            tx.put(no, &appeal);
         } else if ledger.core.level.counts_further_appellants() {
             tx.mark(Table::FurtherAppellants, key::appellant(no, &agent));
         } else {
@@ -176,7 +176,7 @@ impl Operation for DecideAppeal {
         let (record, mut appeal) = ledger.appeal_under_review::<Self>(tx, caller, no)?;
         let (by, at) = (caller.by.clone(), tx.time);
         appeal.decision = Some(AppealDecision { revote, reason, by, at });
-        tx.put(key::proposal(no), &appeal);
+        tx.put(no, &appeal);
         ledger.agenda.remove_proposal(tx, no);
         let status = if revote {
             ledger.vote_again(tx, record)?;
@@ -192,7 +192,7 @@ impl Operation for DecideAppeal {
 
 impl Transaction<'_> {
     fn appeal(&self, no: ProposalNo) -> Result<AppealRecord, ArchiveError> {
-        let appeal = self.read::<AppealRecord>(&key::proposal(no))?;
+        let appeal = self.read::<AppealRecord>(no)?;
         appeal.ok_or_else(|| ArchiveError {
             reason: format!("{no} has the status `appealed` and no record of an appeal"),
         })
@@ -211,7 +211,7 @@ impl Transaction<'_> {
     /// Returns the number of all electors who have appealed.
     pub(crate) fn appellants(&self, no: ProposalNo) -> Result<u64, ArchiveError> {
         let prefix = key::proposal(no);
-        let first = self.read::<AppealRecord>(&prefix)?.map_or(0, |appeal| appeal.appellants.len());
+        let first = self.read::<AppealRecord>(no)?.map_or(0, |appeal| appeal.appellants.len());
         let further = self.rows(Table::FurtherAppellants, &prefix, &prefix)?.len();
         Ok(u64::try_from(first.saturating_add(further)).unwrap_or(u64::MAX))
     }
@@ -222,7 +222,7 @@ impl Transaction<'_> {
         let Some(closed) = safeguards.and(record.closed.as_ref()).filter(|_| record.status == Status::Appealed) else {
             return Ok(None);
         };
-        let closing = self.read::<ClosingRecord>(&key::number(closed.ordinal.0))?;
+        let closing = self.read::<ClosingRecord>(closed.ordinal)?;
         let closing = closing.ok_or_else(|| ArchiveError { reason: format!("{} has no closing", record.no) })?;
         Ok(Some(closing.tally.supporters().saturating_add(1)))
     }
@@ -241,7 +241,7 @@ impl Ledger {
     ) -> Result<(), ArchiveError> {
         let decision = AppealDecision { revote: true, reason: String::new(), by: Principal::System, at: tx.time };
         let appeal = AppealRecord { decision: Some(decision), ..tx.appeal(record.no)? };
-        tx.put(key::proposal(record.no), &appeal);
+        tx.put(record.no, &appeal);
         self.vote_again(tx, record)
     }
 
@@ -275,7 +275,7 @@ impl Ledger {
     ) -> CommandResult {
         let (_, mut appeal) = self.appeal_under_review::<O>(tx, caller, no)?;
         update(&mut appeal);
-        tx.put(key::proposal(no), &appeal);
+        tx.put(no, &appeal);
         Ok(Receipt::Done)
     }
 

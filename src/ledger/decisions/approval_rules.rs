@@ -20,7 +20,6 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
@@ -281,11 +280,11 @@ impl Ledger {
 impl Transaction<'_> {
     /// Returns the version of the rule that a request names.
     pub(crate) fn rule_of(&self, no: ProposalNo) -> Result<Option<ApprovalRuleRecord>, ArchiveError> {
-        let settings = self.read::<ProposalSettings>(&key::proposal(no))?;
+        let settings = self.read::<ProposalSettings>(no)?;
         let Some(named) = settings.and_then(|settings| settings.rule) else {
             return Ok(None);
         };
-        self.read(&key::approval_rule(named.space.as_ref(), &named.name, named.version))
+        self.read((named.space.as_ref(), &named.name, named.version))
     }
 }
 

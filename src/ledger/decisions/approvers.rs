@@ -19,7 +19,7 @@ use crate::memory::state::voting::Voting;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord, key};
+use crate::tables::record::{AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, AgentNo, Name, ProposalNo, VoteId};
@@ -86,7 +86,7 @@ impl Transaction<'_> {
         let ballot = CheckedBallot::parse(&self.ballot(vote)?.jws);
         let ballot = ballot
             .map_err(|refusal| ArchiveError { reason: format!("{vote} was admitted and cannot be read: {refusal}") })?;
-        let retired = self.read::<RetiredKeyRecord>(&key::kid(&ballot.kid))?;
+        let retired = self.read::<RetiredKeyRecord>(&ballot.kid)?;
         let is_ended = retired.is_some_and(|retired| retired.is_ended);
         Ok(is_ended.then_some(Lapse::KeyEnded))
     }

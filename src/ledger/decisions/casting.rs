@@ -277,7 +277,7 @@ impl Ledger {
     /// Stores the tally of an open proposal.
     pub(crate) fn store_tally(&self, tx: &mut Transaction<'_>, no: ProposalNo) {
         if let Some((_, voting)) = self.agenda.voting(no) {
-            tx.put(key::proposal(no), &voting.poll.tally());
+            tx.put(no, &voting.poll.tally());
         }
     }
 
@@ -339,7 +339,7 @@ impl Ledger {
             justification: words,
             jws: ballot.jws,
         };
-        tx.put(key::vote(vote), &record);
+        tx.put(vote, &record);
         let marks = if hides_answers { Marks::Hidden } else { record.marks.clone() };
         let voter = record.voter.clone();
         self.add_event(tx, EventKind::VoteCast { vote, voter, marks });
@@ -447,9 +447,8 @@ fn repeated(tx: &Transaction<'_>, vote: VoteId, jws: &str) -> Result<Option<Cast
 /// Returns the result for a ballot on a proposal that is not open: the earlier receipt if the same ballot was cast
 /// before, otherwise a refusal.
 fn closed_or_unknown(tx: &Transaction<'_>, checked: &CheckedBallot, jws: &str) -> Result<CastReceipt, CommandError> {
-    let record = tx
-        .read::<ProposalRecord>(&key::proposal(checked.proposal))?
-        .ok_or_else(|| Refusal::unknown_proposal(checked.proposal))?;
+    let record =
+        tx.read::<ProposalRecord>(checked.proposal)?.ok_or_else(|| Refusal::unknown_proposal(checked.proposal))?;
     let closed = Refusal::VotingClosed { proposal: checked.proposal, status: record.status };
     // The archive still lists ballots that this log entry has deleted.
     if tx.deleted_ballots(checked.proposal)?.is_some() {

@@ -44,15 +44,14 @@ impl Ledger {
         if self.committee.is_none() {
             return Err(Refusal::NoCommittee.into());
         }
-        let record_key = key::number(ordinal.0);
-        let closing = ClosingRecord::read(tx.archive, &record_key)?.ok_or(Refusal::UnknownClosing { ordinal })?;
-        let recorded = tx.archive.get(Table::Certificates, &record_key)?;
+        let closing = ClosingRecord::read(tx.archive, ordinal)?.ok_or(Refusal::UnknownClosing { ordinal })?;
+        let recorded = tx.archive.get(Table::Certificates, &key::closing(ordinal))?;
         if recorded.as_deref() == Some(envelope.as_bytes()) && omitted.is_empty() {
             return Ok(Receipt::Done);
         }
         // The closing's other rows may be gone, and the omitted ballots must not come back.
         if self.spaces.is_deleted(tx.space_of(closing.proposal)?.as_ref())
-            && tx.read::<UncertifiedRecord>(&record_key)?.is_none()
+            && tx.read::<UncertifiedRecord>(ordinal)?.is_none()
         {
             return Ok(Receipt::Done);
         }
@@ -66,19 +65,19 @@ impl Ledger {
 
         tx.changes.push(Change {
             table: Table::Certificates,
-            key: record_key.clone(),
+            key: key::closing(ordinal),
             value: Some(envelope.into_bytes()),
         });
-        let waiting = UncertifiedRecord::read(tx.archive, &record_key)?;
+        let waiting = UncertifiedRecord::read(tx.archive, ordinal)?;
         if waiting.is_some_and(|waiting| waiting.change.is_some()) {
             self.core.changes_waiting = self.core.changes_waiting.saturating_sub(1);
         }
-        tx.delete(Table::Uncertified, record_key);
+        tx.remove::<UncertifiedRecord>(ordinal);
         self.core.certified = self.core.certified.saturating_add(1);
         let outcome = statement.outcome;
         if let Some(next) = statement.next_committee {
             let record = CommitteeRecord { epoch: next.epoch, since: ordinal.next(), seats: next.seats };
-            tx.put(key::number(record.epoch), &record);
+            tx.put(record.epoch, &record);
             self.committee = Some(record);
         }
         self.certified(tx, ordinal, closing, outcome)?;
@@ -141,9 +140,8 @@ impl Ledger {
         mut closing: ClosingRecord,
         outcome: Outcome,
     ) -> Result<(), ArchiveError> {
-        let row_key = key::proposal(closing.proposal);
         let mut record = tx
-            .read::<ProposalRecord>(&row_key)?
+            .read::<ProposalRecord>(closing.proposal)?
             .ok_or_else(|| ArchiveError { reason: format!("closing {ordinal} has no proposal") })?;
         let time = tx.time;
         let last = record.closed.as_mut();
@@ -154,14 +152,14 @@ impl Ledger {
         closed.outcome = outcome;
         if outcome == Outcome::Contested {
             closing.outcome = outcome;
-            tx.put(key::number(ordinal.0), &closing);
+            tx.put(ordinal, &closing);
             if record.kind == ProposalType::Approval {
                 // A contested approval is cancelled and not voted on again, since the omitted ballot may be a refusal.
                 return self.close_again(tx, record, Outcome::Cancelled, None);
             }
             return self.begin_round(tx, record, ordinal, RoundCause::Replacement);
         }
-        tx.put(row_key, &record);
+        tx.put(closing.proposal, &record);
         // The seats decrypt the ballots now. After a restore or a founding, the vote is repeated instead.
         if outcome == Outcome::Sealed && record.next_at.is_none() {
             return Ok(());
@@ -187,13 +185,13 @@ fn store_omissions(
         return Err(Refusal::BadCertificate { ordinal, reason });
     }
     let record = OmissionsRecord { ballots };
-    tx.put(key::number(statement.ordinal.0), &record);
+    tx.put(statement.ordinal, &record);
     Ok(())
 }
 
 /// Returns true if the committee can contest the closing.
 fn is_contestable(archive: &dyn Archive, closing: &ClosingRecord) -> Result<bool, ArchiveError> {
-    let proposal = ProposalRecord::read(archive, &key::proposal(closing.proposal))?;
+    let proposal = ProposalRecord::read(archive, closing.proposal)?;
     let frozen = proposal.and_then(|proposal| proposal.frozen);
     Ok(closing.is_contestable(frozen.as_ref()))
 }

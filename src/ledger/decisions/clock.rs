@@ -16,7 +16,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, AgentSummary, AppealRecord, ProposalRecord, Record, key};
+use crate::tables::record::{AgentRecord, AgentSummary, AppealRecord, ProposalRecord, Record};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{LedgerTime, ProposalNo};
 use crate::types::kinds::Outcome;
@@ -96,10 +96,10 @@ impl Ledger {
             record.implemented_from = record.implemented_from.map(|from| from.min(now));
         }
         if record.status == Status::Appealed
-            && let Some(mut appeal) = tx.read::<AppealRecord>(&key::proposal(no))?
+            && let Some(mut appeal) = tx.read::<AppealRecord>(no)?
         {
             appeal.until = record.next_at.unwrap_or(appeal.until);
-            tx.put(key::proposal(no), &appeal);
+            tx.put(no, &appeal);
         }
         self.agenda.update_record(tx, record);
         Ok(())
@@ -121,7 +121,7 @@ impl Ledger {
         })?;
         for mut record in waiting {
             record.implemented_from = Some(now);
-            tx.put(key::proposal(record.no), &record);
+            tx.put(record.no, &record);
         }
         Ok(())
     }
@@ -136,7 +136,7 @@ impl Ledger {
         };
         let ahead: Vec<_> = self.agents.iter().filter(is_ahead).map(|agent| agent.id.clone()).collect();
         for id in ahead {
-            let Some(mut agent) = tx.read::<AgentRecord>(&key::agent(&id))? else {
+            let Some(mut agent) = tx.read::<AgentRecord>(&id)? else {
                 continue;
             };
             if let Some(report) = &mut agent.report {

@@ -8,9 +8,8 @@ use crate::memory::state::Ledger;
 use crate::memory::state::voting::Voting;
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::{
-    AgentSummary, Departure, DepartureCause, DepartureRecord, ElectorateRecord, ProposalRecord, key,
+    AgentSummary, Departure, DepartureCause, DepartureRecord, ElectorateRecord, ProposalRecord,
 };
-use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, AgentNo, ProposalNo};
 use crate::types::kinds::Role;
@@ -67,8 +66,7 @@ impl Ledger {
         let Some(index) = voting.index_of(agent).filter(|index| !voting.poll.has_voted(*index)) else {
             return Ok(());
         };
-        let row_key = key::departure(proposal, record.round, id);
-        let earlier = tx.read::<DepartureRecord>(&row_key)?;
+        let earlier = tx.read::<DepartureRecord>((proposal, record.round, id))?;
         let now = || {
             let through = voting.counted_through(index).and_then(|by| self.agents.id(by));
             let (elector, after_ballots) = (id.clone(), voting.poll.ballots());
@@ -77,13 +75,13 @@ impl Ledger {
         let after_ballots = match (cause, earlier) {
             (None, None) => return Ok(()),
             (None, Some(_)) => {
-                tx.delete(Table::Departures, row_key);
+                tx.remove::<DepartureRecord>((proposal, record.round, id));
                 None
             }
             (Some(cause), earlier) => {
                 let (departure, counted_through) = earlier.map_or_else(now, |it| (it.departure, it.counted_through));
                 let after_ballots = departure.after_ballots;
-                tx.put(row_key, &DepartureRecord { departure, cause, counted_through });
+                tx.put((proposal, record.round, id), &DepartureRecord { departure, cause, counted_through });
                 Some(after_ballots)
             }
         };
@@ -112,8 +110,10 @@ impl Ledger {
                 continue;
             };
             let departure = Departure { elector: elector.id.clone(), after_ballots: 0 };
-            let row_key = key::departure(record.no, record.round, &elector.id);
-            tx.put(row_key, &DepartureRecord { departure, cause, counted_through: None });
+            tx.put(
+                (record.no, record.round, &elector.id),
+                &DepartureRecord { departure, cause, counted_through: None },
+            );
             voting.set_departure(index, Some(0));
         }
     }

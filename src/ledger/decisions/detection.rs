@@ -36,7 +36,7 @@ use crate::tables::duties::AfterRestore;
 use crate::tables::lists::PART_LEN;
 use crate::tables::record::{
     Answered, BallotRecord, Chore, ClosingRecord, EvidenceRecord, FrozenTerms, Justification, ProposalRecord, Record,
-    SuspiciousPattern, key,
+    SuspiciousPattern, key, record,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
@@ -92,10 +92,7 @@ pub struct JudgementRecord {
     pub flagged: bool,
 }
 
-impl Record for JudgementRecord {
-    const TABLE: Table = Table::Judgements;
-    const NAME: &'static str = "judgement";
-}
+record!(JudgementRecord in Judgements, "judgement", key::judgement(no: ProposalNo, agent: &'a AgentId));
 
 /// A ballot, identified by its voter and its number.
 type BallotRef = (AgentNo, u64);
@@ -222,16 +219,15 @@ impl Operation for Judge {
         let Self { proposal: no, agent, misbehaved, severe } = self;
         Self::admit(ledger, tx, caller, PermissionSubject::Nothing, Reason::JudgeAgents)?;
         ledger.known_agent(&agent)?;
-        if tx.read::<ProposalRecord>(&key::proposal(no))?.is_none() {
+        if tx.read::<ProposalRecord>(no)?.is_none() {
             return Err(Refusal::unknown_proposal(no).into());
         }
-        let row_key = key::judgement(no, &agent);
-        if tx.read::<JudgementRecord>(&row_key)?.is_some() {
+        if tx.read::<JudgementRecord>((no, &agent))?.is_some() {
             let agent = agent.clone();
             return Err(Refusal::AlreadyJudged { agent, proposal: no }.into());
         }
         let flagged = tx.evidence_against(no, &agent)?;
-        tx.put(row_key, &JudgementRecord { misbehaved, flagged });
+        tx.put((no, &agent), &JudgementRecord { misbehaved, flagged });
         if misbehaved && severe {
             ledger.penalise_severely(tx, &agent)?;
         }
@@ -349,8 +345,7 @@ impl Ledger {
         if voting.is_some_and(|(_, voting)| voting.frozen.joint_key.is_some()) {
             return Ok(());
         }
-        let row_key = key::evidence(no, cast.voter, round, kind);
-        if tx.read::<EvidenceRecord>(&row_key)?.is_some() {
+        if tx.read::<EvidenceRecord>((no, cast.voter, round, kind))?.is_some() {
             return Ok(());
         }
         let shielded = match kind {
@@ -367,7 +362,7 @@ impl Ledger {
         };
         let evidence =
             EvidenceRecord { kind, round, ballot: cast.vote, excludes: !shielded, figure, other, time: tx.time };
-        tx.put(row_key, &evidence);
+        tx.put((no, cast.voter, round, kind), &evidence);
         let mut hides_answers = false;
         if let Some(voting) = self.agenda.voting_mut(no) {
             voting.apply_evidence(cast.agent, &evidence);
@@ -438,7 +433,7 @@ impl Ledger {
                 other: None,
                 time: tx.time,
             };
-            tx.keep(key::evidence(proposal, &agent, round, kind), &evidence);
+            tx.keep((proposal, &agent, round, kind), &evidence);
             if tells {
                 let found = EventKind::EvidenceFound { proposal, agent, kind };
                 self.add_event(tx, found);
@@ -476,7 +471,7 @@ impl Ledger {
 impl Transaction<'_> {
     /// Reads a ballot that must exist.
     pub(crate) fn ballot(&self, vote: VoteId) -> Result<BallotRecord, ArchiveError> {
-        self.read::<BallotRecord>(&key::vote(vote))?
+        self.read::<BallotRecord>(vote)?
             .ok_or_else(|| ArchiveError { reason: format!("{vote} was counted but is not on disk") })
     }
 

@@ -9,7 +9,7 @@ use crate::memory::state::Ledger;
 use crate::people::deciders::is_decided_by_deciders;
 use crate::refusals::refusal::{Ineligibility, Refusal};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentRecord, AgentSummary, FrozenTerms, ProposalRecord, Record, RoundRecord, key};
+use crate::tables::record::{AgentRecord, AgentSummary, FrozenTerms, ProposalRecord, Record, RoundRecord};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 use crate::types::level::Level;
@@ -29,7 +29,7 @@ impl Ledger {
         agent: &AgentId,
         proposal: &ProposalRecord,
     ) -> Result<Ineligibility, ArchiveError> {
-        let record = tx.read::<AgentRecord>(&key::agent(agent))?;
+        let record = tx.read::<AgentRecord>(agent)?;
         match record.filter(|_| self.core.level.explains_ineligibility()) {
             Some(agent) => ineligibility_of(tx.archive, &agent, proposal, self.committee.is_some()),
             None => Ok(Ineligibility::NotInElectorate),
@@ -63,7 +63,7 @@ pub(crate) fn ineligibility_of(
 /// Returns the time at which a proposal's electorate was fixed: the opening of its first round. Later rounds have the
 /// same electors.
 fn frozen_at(archive: &dyn Archive, proposal: &ProposalRecord) -> Result<Option<LedgerTime>, ArchiveError> {
-    let first = RoundRecord::read(archive, &key::round(proposal.no, 1))?.map(|round| round.opened_at);
+    let first = RoundRecord::read(archive, (proposal.no, 1))?.map(|round| round.opened_at);
     Ok(first.or(proposal.frozen.as_ref().map(|frozen| frozen.opened_at)))
 }
 
@@ -78,7 +78,7 @@ pub(crate) fn can_vote_with(
     if proposal.signer_use.is_none() && !is_decided_by_deciders(archive, proposal)? {
         return Ok(true);
     }
-    let voter = AgentRecord::read(archive, &key::agent(&ballot.voter))?;
+    let voter = AgentRecord::read(archive, &ballot.voter)?;
     Ok(voter.is_some_and(|voter| voter.can_decide_with(&ballot.kid, at)))
 }
 

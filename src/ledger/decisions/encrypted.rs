@@ -12,7 +12,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{BallotRecord, EncryptedSum, FrozenTerms, key};
+use crate::tables::record::{BallotRecord, EncryptedSum, FrozenTerms};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::choice::Marks;
 use crate::types::ids::ProposalNo;
@@ -139,7 +139,7 @@ impl Ledger {
         let EncryptedSum(sum) = match sums.0.entry(no) {
             btree_map::Entry::Occupied(changed) => changed.into_mut(),
             btree_map::Entry::Vacant(unchanged) => {
-                let stored = tx.read(&key::proposal(no))?;
+                let stored = tx.read(no)?;
                 unchanged.insert(stored.ok_or_else(|| corrupt(&"it is missing"))?)
             }
         };
@@ -158,7 +158,7 @@ pub(crate) struct ChangedSums(BTreeMap<ProposalNo, EncryptedSum>);
 impl ChangedSums {
     pub(crate) fn store(&mut self, tx: &mut Transaction<'_>) {
         for (no, sum) in std::mem::take(&mut self.0) {
-            tx.put(key::proposal(no), &sum);
+            tx.put(no, &sum);
         }
     }
 }

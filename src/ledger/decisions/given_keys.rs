@@ -15,7 +15,7 @@ use crate::documents::ballot::CheckedBallot;
 use crate::memory::state::Ledger;
 use crate::people::deciders::OBJECTION_S;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentRecord, GivenKeyBallots, ProposalRecord, Record, key};
+use crate::tables::record::{AgentRecord, GivenKeyBallots, ProposalRecord, Record};
 use crate::tables::transaction::Transaction;
 use crate::types::event::EventKind;
 use crate::types::ids::ProposalNo;
@@ -66,7 +66,7 @@ pub(crate) fn is_signed_with_given_key(
     let Some(GivenKeyBallots { since, .. }) = proposal.given_keys else {
         return Ok(false);
     };
-    let voter = AgentRecord::read(archive, &key::agent(&ballot.voter))?;
+    let voter = AgentRecord::read(archive, &ballot.voter)?;
     let mut keys = voter.iter().flat_map(|voter| &voter.given_keys);
     Ok(keys.any(|key| key.kid == ballot.kid && key.at >= since.plus_s(OBJECTION_S)))
 }

@@ -43,13 +43,12 @@ pub(crate) struct HiddenRounds {
 impl HiddenRounds {
     /// Returns the hidden rounds of a proposal, or `None` if all answers are shown.
     pub(crate) fn of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Self>, ArchiveError> {
-        let row_key = key::proposal(no);
-        let settings = <ProposalSettings as Record>::read(archive, &row_key)?;
+        let settings = <ProposalSettings as Record>::read(archive, no)?;
         let Some(settings) = settings.filter(ProposalSettings::hides_answers) else {
             return Ok(None);
         };
         let has_ended = |ordinal| has_ended(archive, ordinal, settings.is_blind);
-        let record = ProposalRecord::read(archive, &row_key)?;
+        let record = ProposalRecord::read(archive, no)?;
         let Some(record) = record.filter(|record| record.frozen.is_some()) else {
             return Ok(None);
         };
@@ -60,7 +59,7 @@ impl HiddenRounds {
         }
         let mut from_round = record.round;
         while let Some(before) = from_round.checked_sub(1).filter(|before| *before > 0) {
-            let round = RoundRecord::read(archive, &key::round(no, before))?;
+            let round = RoundRecord::read(archive, (no, before))?;
             match round {
                 Some(round) if has_ended(round.closing)? => break,
                 _ => from_round = before,
@@ -76,18 +75,17 @@ impl HiddenRounds {
 
 /// Whether voting has ended with this closing, so the answers are public.
 fn has_ended(archive: &dyn Archive, ordinal: Ordinal, is_blind: bool) -> Result<bool, ArchiveError> {
-    let row_key = key::number(ordinal.0);
-    let Some(closing) = ClosingRecord::read(archive, &row_key)? else {
+    let Some(closing) = ClosingRecord::read(archive, ordinal)? else {
         return Ok(false);
     };
-    if archive.get(Table::Uncertified, &row_key)?.is_some() {
+    if archive.get(Table::Uncertified, &key::closing(ordinal))?.is_some() {
         return Ok(false);
     }
     match closing.outcome {
         Outcome::Contested | Outcome::Sealed => Ok(false),
         // The ballots of a halted or approved proposal are public, even after the proposal was cancelled.
         Outcome::Cancelled if let Some(Ordinal(before)) = closing.supersedes => {
-            let before = ClosingRecord::read(archive, &key::number(before))?;
+            let before = ClosingRecord::read(archive, Ordinal(before))?;
             Ok(before.is_some_and(|before| {
                 before.round == closing.round && matches!(before.outcome, Outcome::Halted | Outcome::Approved)
             }))
@@ -131,7 +129,7 @@ impl<'a> HiddenAnswerFilter<'a> {
                 None => Ok(Some(value.into())),
             },
             Answers::OfClosing => {
-                let closing = ClosingRecord::read(self.archive, &key::number(number))?;
+                let closing = ClosingRecord::read(self.archive, Ordinal(number))?;
                 let is_hidden = match closing {
                     Some(closing) => {
                         let hidden = self.hidden(closing.proposal)?;
@@ -192,7 +190,7 @@ impl<'a> HiddenAnswerFilter<'a> {
             }
             // A reason usually tells the answer.
             Table::Texts => {
-                let ballot = BallotRecord::read(self.archive, key)?;
+                let ballot = BallotRecord::read_row(self.archive, key)?;
                 ballot.is_some_and(|ballot| !hidden.contains(ballot.round) || self.reader == Some(&ballot.voter))
             }
             Table::Evidence => !hidden.contains(EvidenceRecord::decode(value)?.round),
@@ -246,7 +244,7 @@ impl Ledger {
         if !self.core.level.reads_settings() {
             return Ok(false);
         }
-        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        let settings = tx.read::<ProposalSettings>(no)?;
         Ok(settings.is_some_and(|settings| settings.hides_answers()))
     }
 
@@ -260,13 +258,13 @@ impl Ledger {
         if !self.core.level.reads_settings() {
             return Ok(false);
         }
-        let mut settings = tx.read::<ProposalSettings>(&key::proposal(no))?.unwrap_or_default();
+        let mut settings = tx.read::<ProposalSettings>(no)?.unwrap_or_default();
         // Everybody must see that a standing vote is passing.
         let is_blind = frozen.power == PowerSource::Record
             && settings.results == AnswerVisibility::Always
             && !frozen.is_standing();
         if std::mem::replace(&mut settings.is_blind, is_blind) != is_blind {
-            tx.put(key::proposal(no), &settings);
+            tx.put(no, &settings);
         }
         Ok(settings.hides_answers())
     }

@@ -19,8 +19,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentSummary, Record, RetiredKeyRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::{AgentSummary, Record, RetiredKeyRecord, key, record};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime, Name};
@@ -54,10 +53,7 @@ pub struct OverrideRecord {
     pub recorded_at: LedgerTime,
 }
 
-impl Record for OverrideRecord {
-    const TABLE: Table = Table::Overrides;
-    const NAME: &'static str = "override";
-}
+record!(OverrideRecord in Overrides, "override", key::signed_override(signed_at: LedgerTime, statement: &'a Digest));
 
 /// A statement that overrides a rule. Its format is checked, its signature is not.
 #[derive(Clone, Debug)]
@@ -140,8 +136,7 @@ impl Operation for RecordOverride {
         let OverrideClaims { digest, version, reason, iat, .. } = signed.claims().clone();
         check_times(iat, None, tx.time)?;
         let space = ledger.spaces.space_of(&agent.id).map(|space| &space.id);
-        let row_key = key::approval_rule(space, signed.rule(), version);
-        let rule = tx.read::<ApprovalRuleRecord>(&row_key)?;
+        let rule = tx.read::<ApprovalRuleRecord>((space, signed.rule(), version))?;
         let unknown = || Refusal::invalid("statement", Reason::NoSuchRule(signed.rule().clone()));
         let rule = rule.ok_or_else(unknown)?;
         if !agent.is_in_any(&rule.overriders) {
@@ -185,7 +180,7 @@ impl Ledger {
         let key = match agent.key_named(kid) {
             Some(key) => *key,
             None => {
-                let retired = tx.read::<RetiredKeyRecord>(&key::kid(kid))?;
+                let retired = tx.read::<RetiredKeyRecord>(kid)?;
                 let own = retired.filter(|retired| retired.agent == agent.id).map(|retired| *retired.key.public_key());
                 own.ok_or_else(|| Refusal::other_key(*kid, *agent.key.kid()))?
             }
@@ -195,8 +190,7 @@ impl Ledger {
 
     /// Stores an override and emits an event, unless the override is already stored.
     fn store_override(&mut self, tx: &mut Transaction<'_>, record: OverrideRecord) -> Result<(), ArchiveError> {
-        let row_key = key::signed_override(record.signed_at, &Digest::of(&record.statement));
-        if tx.read::<OverrideRecord>(&row_key)?.is_some() {
+        if tx.read::<OverrideRecord>((record.signed_at, &Digest::of(&record.statement)))?.is_some() {
             return Ok(());
         }
         let event = EventKind::ApprovalOverridden {
@@ -205,7 +199,7 @@ impl Ledger {
             document: record.digest,
             reason: record.reason.clone(),
         };
-        tx.put(row_key, &record);
+        tx.put((record.signed_at, &Digest::of(&record.statement)), &record);
         self.record_space_of(tx, &record.agent);
         self.add_event(tx, event);
         Ok(())

@@ -75,7 +75,7 @@ impl Ledger {
         let status = record.status;
         self.enter(tx, &record, text, space, &settings);
         if let Some(jws) = signature.filter(|_| self.core.level.keeps_author_signatures()) {
-            tx.put(key::proposal(no), &AuthorSignature(jws.to_owned()));
+            tx.put(no, &AuthorSignature(jws.to_owned()));
         }
         if let Some(admitted) = for_signer {
             self.enter_for_signer(tx, no, admitted);
@@ -89,7 +89,7 @@ impl Ledger {
                 self.begin_voting(tx, record, opening)?;
                 self.continue_series(tx, no, tx.time)?;
             }
-            None => tx.put(key::proposal(no), &record),
+            None => tx.put(no, &record),
         }
         Ok(Receipt::Proposed { proposal: no, status, created_at: tx.time, digest })
     }
@@ -108,12 +108,12 @@ impl Ledger {
         tx.changes.push(Change { table: Table::Documents, key: key::proposal(no), value: Some(text.into()) });
         let space_id = space.as_ref().map(|space| space.id.clone());
         if let Some(mut space) = space {
-            tx.put(key::proposal(no), &ProposalSpace(space.id.clone()));
+            tx.put(no, &ProposalSpace(space.id.clone()));
             space.take_bytes(text.len());
             self.spaces.keep(tx, space);
         }
         if *settings != ProposalSettings::default() {
-            tx.put(key::proposal(no), settings);
+            tx.put(no, settings);
         }
         self.agenda.enter(tx, record.clone(), space_id);
         self.count_status(None, record.status);
@@ -269,7 +269,7 @@ impl Ledger {
     ) -> CommandResult {
         let record = match self.agenda.get(no) {
             Some(proposal) => proposal.record.clone(),
-            None => tx.read::<ProposalRecord>(&key::proposal(no))?.ok_or_else(|| Refusal::unknown_proposal(no))?,
+            None => tx.read::<ProposalRecord>(no)?.ok_or_else(|| Refusal::unknown_proposal(no))?,
         };
         if let Principal::Agent(id) = principal
             && self.core.level.refuses_steps_of_removed_agents()
@@ -364,7 +364,7 @@ impl Ledger {
         assert!(record.status.leads_to(status), "no step leads from {} to {}", record.status.as_str(), status.as_str());
         self.count_status(Some(record.status), status);
         record.status = status;
-        tx.put(key::proposal(record.no), record);
+        tx.put(record.no, record);
         self.add_event(tx, EventKind::ProposalUpdated { proposal: record.no, status });
     }
 
@@ -380,7 +380,7 @@ impl Ledger {
             Some(meeting) => VoteSetting::Meeting(meeting),
             None => self.setting_of(tx, &document, &record)?,
         };
-        let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?.unwrap_or_default();
+        let settings = tx.read::<ProposalSettings>(record.no)?.unwrap_or_default();
         let opening = self.freeze(&record, &document, &settings, policy, tx.time, setting)?;
         self.check_tiers(tx, &record, &document, &text)?.store(tx);
         let (no, planned) = (record.no, record.next_at.take());
@@ -540,15 +540,15 @@ impl Ledger {
             Self::mark_for_deciders(tx, no);
         }
         if ignored_delegations > 0 {
-            tx.put(key::proposal(no), &IgnoredDelegations(ignored_delegations));
+            tx.put(no, &IgnoredDelegations(ignored_delegations));
         }
         record.frozen = Some(frozen.clone());
-        tx.put(key::proposal(no), &record);
+        tx.put(no, &record);
         tx.put_electorate(no, &electorate.electors, self.core.level)?;
         self.use_key(tx, no, record.round, &frozen);
         let hides_answers = self.begin_hiding(tx, no, &frozen)?;
         let voting = Voting::new(frozen, &electorate, record.earlier_ballots, hides_answers);
-        tx.put(key::proposal(no), &voting.poll.tally());
+        tx.put(no, &voting.poll.tally());
         self.agenda.begin_voting(record, voting);
         Ok(())
     }
@@ -568,7 +568,7 @@ impl Ledger {
         if status == Status::Voting {
             self.close_round(tx, record.no)?;
         }
-        let record = tx.read::<ProposalRecord>(&key::proposal(record.no))?;
+        let record = tx.read::<ProposalRecord>(record.no)?;
         Ok(record.map_or(status, |record| record.status))
     }
 }

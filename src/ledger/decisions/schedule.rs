@@ -18,8 +18,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ProposalRecord, Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{ProposalRecord, Record, key, record};
 use crate::tables::transaction::{CommandError, Transaction, outcome_of};
 use crate::types::ids::{LedgerTime, ProposalNo};
 use crate::types::kinds::Outcome;
@@ -57,10 +56,7 @@ pub struct Series {
     pub ended: Option<Refusal>,
 }
 
-impl Record for ScheduleRecord {
-    const TABLE: Table = Table::Schedules;
-    const NAME: &'static str = "schedule";
-}
+record!(ScheduleRecord in Schedules, "schedule", key::proposal(no: ProposalNo));
 
 impl ProposalRecord {
     /// The time at which voting will open automatically. `None` if voting has opened, or no time is set.
@@ -110,7 +106,7 @@ impl Ledger {
         let has_author = !matches!(refusal, Refusal::AgentRemoved { .. } | Refusal::UnknownAgent { .. });
         let mut schedule = self.schedule(tx, no)?;
         schedule.unopened = Some(refusal);
-        tx.put(key::proposal(no), &schedule);
+        tx.put(no, &schedule);
         if has_author {
             // This vote cannot open, but the next vote of the series may be able to.
             self.continue_series(tx, no, planned)?;
@@ -120,7 +116,7 @@ impl Ledger {
 
     /// Returns true if a secret vote should open later, because other votes have just taken the keys that were ready.
     fn waits_for_joint_key(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
-        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        let settings = tx.read::<ProposalSettings>(no)?;
         let opens_at = settings.filter(ProposalSettings::is_secret).and_then(|it| it.opens_at);
         let may_wait = opens_at.is_some_and(|at| tx.time < at.plus_ms(JOINT_KEY_WAIT_MS_MAX));
         Ok(may_wait && self.key_stock.is_allowed() && self.key_stock.next_key().is_none())
@@ -135,7 +131,7 @@ impl Ledger {
     }
 
     fn schedule(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<ScheduleRecord, ArchiveError> {
-        let schedule = tx.read::<ScheduleRecord>(&key::proposal(no))?;
+        let schedule = tx.read::<ScheduleRecord>(no)?;
         Ok(schedule.unwrap_or_default())
     }
 
@@ -149,7 +145,7 @@ impl Ledger {
         if !self.core.level.reads_settings() {
             return Ok(());
         }
-        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        let settings = tx.read::<ProposalSettings>(no)?;
         let Some(settings) = settings.filter(|settings| settings.repeats.is_some()) else {
             return Ok(());
         };
@@ -167,7 +163,7 @@ impl Ledger {
             Err(refusal) => series.ended = Some(refusal),
         }
         schedule.series = Some(series);
-        tx.put(key::proposal(no), &schedule);
+        tx.put(no, &schedule);
         Ok(())
     }
 
@@ -208,10 +204,10 @@ impl Ledger {
             ..before
         };
         self.enter(tx, &record, &text, space, settings);
-        tx.put(key::proposal(record.no), &record);
+        tx.put(record.no, &record);
         let series = Some(Series { place, before: Some(no), next: None, ended: None, ..series.clone() });
         let unopened = None;
-        tx.put(key::proposal(record.no), &ScheduleRecord { unopened, series });
+        tx.put(record.no, &ScheduleRecord { unopened, series });
         let space = tx.space_of(record.no)?;
         self.chain(tx, "system", "propose", record.digest, "ok", space);
         Ok(Some(record.no))
@@ -247,14 +243,14 @@ impl Ledger {
             Some(before) => self.schedule(tx, before)?.series,
             None => None,
         };
-        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        let settings = tx.read::<ProposalSettings>(no)?;
         series.since = series.since.min(tx.time);
         let next = before.zip(settings);
         let next = next.and_then(|(before, settings)| settings.next_vote(series.since, before.place, tx.time));
         if let Some((place, opens_at)) = next {
             series.place = place;
             record.next_at = Some(opens_at);
-            tx.put(key::proposal(no), &schedule);
+            tx.put(no, &schedule);
             self.agenda.update_record(tx, record);
         }
         Ok(())

@@ -18,8 +18,7 @@ use crate::refusals::tier::{TierDemand, TierFault};
 use crate::rules::tiers::TierSet;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{ProposalRecord, Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{ProposalRecord, Record, key, record};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::condition::Field;
 use crate::types::ids::{Name, SpaceId};
@@ -36,14 +35,11 @@ pub use windows::{WindowRecord, earlier_amount};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TiersRecord(pub Vec<TierSet>);
 
-impl Record for TiersRecord {
-    const TABLE: Table = Table::Tiers;
-    const NAME: &'static str = "tiers";
-}
+record!(TiersRecord in Tiers, "tiers", key::of_space(space: Option<&'a SpaceId>));
 
 /// Returns the sets of tiers of a space, sorted by name. `None` stands for `default`.
 pub fn tiers(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Vec<TierSet>, ArchiveError> {
-    let record = TiersRecord::read(archive, &key::of_space(space))?;
+    let record = TiersRecord::read(archive, space)?;
     Ok(record.map_or_else(Vec::new, |TiersRecord(sets)| sets))
 }
 
@@ -98,7 +94,7 @@ impl Operation for SetTiers {
             return Err(violation(TierFault::TooManySets).into());
         }
         sets.insert(sets.partition_point(|other| other.name < set.name), set);
-        tx.put(key::of_space(space.as_ref()), &TiersRecord(sets));
+        tx.put(space.as_ref(), &TiersRecord(sets));
         Ok(Receipt::Done)
     }
 }
@@ -131,7 +127,7 @@ impl Operation for EndTiers {
             return Err(Refusal::invalid("name", TierFault::NoSuchSet(self.name)).into());
         };
         sets.remove(position);
-        tx.put(key::of_space(space.as_ref()), &TiersRecord(sets));
+        tx.put(space.as_ref(), &TiersRecord(sets));
         Ok(Receipt::Done)
     }
 }

@@ -11,8 +11,7 @@ use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{BallotRecord, FrozenTerms, ProposalRecord, Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{BallotRecord, FrozenTerms, ProposalRecord, Record, key, record};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::choice::{Alternative, Choice, Marks, OptionNo};
 use crate::types::ids::{AgentId, LedgerTime, OptionId, ProposalNo};
@@ -43,10 +42,7 @@ pub struct TruthRecord {
     pub is_in_records: bool,
 }
 
-impl Record for TruthRecord {
-    const TABLE: Table = Table::Truths;
-    const NAME: &'static str = "truth";
-}
+record!(TruthRecord in Truths, "truth", key::proposal(no: ProposalNo));
 
 input! {
     /// Record whether a decision proved right, so that the ledger learns which voters to believe
@@ -193,14 +189,14 @@ impl Ledger {
             let side = if let TrueAnswer::Side(side) = answer { side } else { Choice::Against };
             self.change_accuracy(tx, no, side)?;
         }
-        if has_records && (is_impartial || tx.read::<TruthRecord>(&key::proposal(no))?.is_none()) {
+        if has_records && (is_impartial || tx.read::<TruthRecord>(no)?.is_none()) {
             let is_in_records = is_impartial && self.is_vote_of_whole_panel(tx, &record)?;
-            let was_in_records = tx.read::<TruthRecord>(&key::proposal(no))?.is_some_and(|it| it.is_in_records);
+            let was_in_records = tx.read::<TruthRecord>(no)?.is_some_and(|it| it.is_in_records);
             if is_in_records || was_in_records {
                 self.judge_first_round(tx, &record, &answer)?;
             }
             let is_in_records = (is_in_records || was_in_records) && answer != TrueAnswer::Unnamed;
-            tx.put(key::proposal(no), &TruthRecord { answer, by: by.clone(), at: tx.time, is_in_records });
+            tx.put(no, &TruthRecord { answer, by: by.clone(), at: tx.time, is_in_records });
         }
         record.is_verified = true;
         self.agenda.update_record(tx, record);

@@ -69,7 +69,7 @@ impl BallotRule {
         let (due, mut low, mut high) = (tx.time.plus_s(ERASURE_DELAY_S), 0_u64, last.0);
         while low < high {
             let middle = low.midpoint(high).saturating_add(1);
-            let closing = tx.read::<ClosingRecord>(&key::number(middle))?;
+            let closing = tx.read::<ClosingRecord>(Ordinal(middle))?;
             if closing.is_some_and(|closing| self.keeps_until(closing.at) <= due) {
                 low = middle
             } else {

@@ -58,7 +58,7 @@ impl Ledger {
             let Some(rule) = self.ballot_retention(old.space.clone()).rule else {
                 return Ok(DeletionStep::Obsolete);
             };
-            let last = tx.read::<ClosingRecord>(&key::number(old.last.0))?;
+            let last = tx.read::<ClosingRecord>(old.last)?;
             if last.is_some_and(|closing| tx.time < rule.keeps_until(closing.at)) {
                 return Ok(DeletionStep::Postponed);
             }
@@ -67,7 +67,7 @@ impl Ledger {
         let mut room = ROWS_PER_ENTRY;
         for row_key in &closings {
             let closing = tx
-                .read::<ClosingRecord>(row_key)?
+                .read_row::<ClosingRecord>(row_key)?
                 .ok_or_else(|| ArchiveError { reason: "a closing is indexed but not on disk".to_owned() })?;
             at.closing = last_number(row_key, "closing")?;
             let fate = match at.ballot {
@@ -156,7 +156,7 @@ impl Ledger {
             let first = if mark.events.is_empty() { events.start } else { mark.events.start };
             mark.events = first..events.end;
         }
-        tx.put(key::proposal(no), &mark);
+        tx.put(no, &mark);
         if ballots.len() < limit {
             tx.delete_parts::<AnswersRecord>(no, 0)?;
             tx.delete_electorate(no)?;

@@ -51,7 +51,7 @@ pub(super) fn delete_events(
     row_key: Vec<u8>,
     is_deleted: impl Fn(&Transaction<'_>, &EventKind) -> Result<bool, ArchiveError>,
 ) -> Result<(), ArchiveError> {
-    let events = tx.read::<EventRecord>(&row_key)?.map(EventRecord::into_events).unwrap_or_default();
+    let events = tx.read_row::<EventRecord>(&row_key)?.map(EventRecord::into_events).unwrap_or_default();
     let (mut kept, mut first_deleted) = (Vec::new(), None);
     for event in events {
         if is_deleted(tx, &event.kind)? { first_deleted = first_deleted.or(Some(event)) } else { kept.push(event) }
@@ -62,9 +62,9 @@ pub(super) fn delete_events(
     // The index gets this row again if the space still has an event in it.
     tx.delete(Table::SpaceIndex, index_key(space, Table::Events, &row_key));
     if !kept.is_empty() {
-        tx.put(row_key, &EventRecord::Votes(kept));
+        tx.put_row(row_key, &EventRecord::Votes(kept));
     } else if oldest_event(tx.archive)?.is_some_and(|(_, oldest)| oldest == deleted.position) {
-        tx.put(row_key, &EventRecord::Deleted(deleted.position));
+        tx.put_row(row_key, &EventRecord::Deleted(deleted.position));
     } else {
         tx.delete(Table::Events, row_key);
     }

@@ -13,7 +13,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, last_number};
 use crate::tables::duties::AfterRestore;
 use crate::tables::events::as_u64;
-use crate::tables::record::{BallotRetentionRecord, ClosingRecord, RecordedExport, key};
+use crate::tables::record::{BallotRetentionRecord, ClosingRecord, RecordedExport};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::texts::retention::owned_space;
 use crate::types::ids::{Name, Ordinal};
@@ -59,7 +59,7 @@ impl Operation for RecordExport {
         let space = owned_space::<Self>(ledger, tx, caller, &self.space, DeletionFault::RecordExport.into())?;
         let invalid = |field, fault: DeletionFault| Err(Refusal::invalid(field, Reason::from(fault)).into());
         let last_closing = Ordinal(self.last_closing.into());
-        let closing = tx.read::<ClosingRecord>(&key::number(last_closing.0))?;
+        let closing = tx.read::<ClosingRecord>(last_closing)?;
         let space_of_closing = closing.map(|it| tx.space_of(it.proposal)).transpose()?;
         if space_of_closing.as_ref() != Some(&space) {
             return invalid("last_closing", DeletionFault::NoSuchClosing(last_closing));
@@ -104,7 +104,7 @@ impl RecordExport {
 fn stored_root(tx: &Transaction<'_>, closings: &[Vec<u8>]) -> Result<Digest, ArchiveError> {
     let mut shown = Vec::new();
     for row_key in closings {
-        if let Some(closing) = tx.read::<ClosingRecord>(row_key)?
+        if let Some(closing) = tx.read_row::<ClosingRecord>(row_key)?
             && HiddenRounds::of(tx.archive, closing.proposal)?.is_none_or(|it| !it.contains(closing.round))
         {
             let root = (closing.tally.heads_cast() > 0).then_some(closing.ballots_root);

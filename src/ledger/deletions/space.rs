@@ -265,7 +265,7 @@ impl Ledger {
     }
 
     fn delete_member(&mut self, tx: &mut Transaction<'_>, row_key: &[u8]) -> Result<(), ArchiveError> {
-        let Some(member) = tx.read::<AgentRecord>(row_key)? else {
+        let Some(member) = tx.read_row::<AgentRecord>(row_key)? else {
             return Ok(());
         };
         self.delegations.end_all(tx, member.no, &member.id);
@@ -290,9 +290,9 @@ impl Ledger {
 /// Revokes a token of the space, and deletes its name.
 fn delete_token(tx: &mut Transaction<'_>, space: &SpaceId, row_key: &[u8]) -> Result<(), ArchiveError> {
     let is_of_space = |token: &TokenRecord| matches!(&token.grant.holder, TokenHolder::Agent(id) if id.space().as_ref() == Some(space));
-    if let Some(mut token) = TokenRecord::read(tx.archive, row_key)?.filter(is_of_space) {
+    if let Some(mut token) = TokenRecord::read_row(tx.archive, row_key)?.filter(is_of_space) {
         (token.grant.name, token.revoked_at) = (None, token.revoked_at.or(Some(tx.time)));
-        tx.put(row_key.to_vec(), &token);
+        tx.put_row(row_key.to_vec(), &token);
     }
     Ok(())
 }

@@ -92,6 +92,6 @@ fn has_voted_as_body(archive: &dyn Archive, agent: &AgentId) -> Result<bool, Arc
         last = Some(vote_of(row_key));
         ControlFlow::Break(())
     })?;
-    let ballot = last.map(|vote| BallotRecord::read(archive, &key::vote(vote))).transpose()?.flatten();
+    let ballot = last.map(|vote| BallotRecord::read(archive, vote)).transpose()?.flatten();
     Ok(ballot.is_some_and(|ballot| BodyReport::statement_in(&ballot.jti).is_some()))
 }

@@ -20,7 +20,6 @@ use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::ProposalNo;
 
@@ -52,8 +51,7 @@ impl Approval {
 impl Ledger {
     /// Fails if the time limit for using an approval has passed.
     pub(crate) fn check_use_until(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<(), CommandError> {
-        let settings =
-            if self.core.level.reads_settings() { tx.read::<ProposalSettings>(&key::proposal(no))? } else { None };
+        let settings = if self.core.level.reads_settings() { tx.read::<ProposalSettings>(no)? } else { None };
         match settings.and_then(|settings| settings.use_until) {
             Some(until) if tx.time > until => {
                 Err(Refusal::TooLate { proposal: no, action: Reason::Stepped(Step::Execute), until }.into())

@@ -37,9 +37,8 @@ use crate::rules::policy::Policy;
 use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::archive::ArchiveError;
 use crate::tables::genesis::Genesis;
-use crate::tables::record::SettingRecord;
 use crate::tables::record::{CommitteeChange, CommitteeRecord, Effect, Record, SeatRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::{SettingRecord, record};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::condition::Scalar;
 use crate::types::ids::{AgentId, Name, ProposalNo};
@@ -58,10 +57,7 @@ pub struct UndoRecord {
     pub effect: Effect,
 }
 
-impl Record for UndoRecord {
-    const TABLE: Table = Table::Undo;
-    const NAME: &'static str = "undo record";
-}
+record!(UndoRecord in Undo, "undo record", key::proposal(no: ProposalNo));
 
 /// The action that undoes the changes of a decision.
 const ROLLBACK: &str = "rollback";
@@ -236,7 +232,7 @@ impl Ledger {
     fn rollback(&self, tx: &Transaction<'_>, target: Option<&str>) -> Result<Effect, CommandError> {
         let no: ProposalNo =
             target.unwrap_or_default().parse().map_err(|_| Refusal::invalid("target", Reason::TargetNoProposal))?;
-        match tx.read::<UndoRecord>(&key::proposal(no))? {
+        match tx.read::<UndoRecord>(no)? {
             Some(_) => Ok(Effect::Rollback(no)),
             None => Err(Refusal::invalid("target", Reason::NothingToTakeBack(no)).into()),
         }
@@ -413,9 +409,9 @@ impl Ledger {
                 let reversible = before.filter(|_| !standing.is_final());
                 reversible.map(|before| Effect::Standing(id, before))
             }
-            Effect::Rollback(of) => match tx.read::<UndoRecord>(&key::proposal(of))? {
+            Effect::Rollback(of) => match tx.read::<UndoRecord>(of)? {
                 Some(undo) => {
-                    tx.delete(Table::Undo, key::proposal(of));
+                    tx.remove::<UndoRecord>(of);
                     // An undo record never contains a rollback, so the recursion ends after one step.
                     self.apply_effect(tx, proposal, undo.effect)?
                 }
@@ -433,17 +429,16 @@ fn set<T: Clone>(
     value: Option<T>,
 ) -> Result<Option<T>, ArchiveError>
 where
-    SettingRecord<T>: Record,
+    SettingRecord<T>: for<'a> Record<Key<'a> = &'a str>,
 {
-    let row_key = key::name(name);
-    let before = tx.read::<SettingRecord<T>>(&row_key)?;
+    let before = tx.read::<SettingRecord<T>>(name.as_str())?;
     match value {
         Some(value) => {
             let since = tx.time;
             let setting = SettingRecord { value, since, proposal };
-            tx.put(row_key, &setting);
+            tx.put(name.as_str(), &setting);
         }
-        None => tx.delete(SettingRecord::<T>::TABLE, row_key),
+        None => tx.remove::<SettingRecord<T>>(name.as_str()),
     }
     Ok(before.map(|setting| setting.value))
 }

@@ -9,7 +9,6 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::key;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, DEFAULT_SPACE, Name, ProposalNo};
 use crate::types::kinds::Category;
@@ -132,7 +131,7 @@ impl Ledger {
         let version = before.as_ref().map_or(0, |policy| policy.version);
         policy.version = version.saturating_add(1);
         let record = PolicyRecord { policy, since: tx.time, proposal };
-        tx.put(key::policy(&name, record.policy.version), &record);
+        tx.put((&name, record.policy.version), &record);
         self.policies.newest.insert(name, record);
         before
     }
@@ -147,7 +146,7 @@ impl Ledger {
     /// Changes the policy that a category uses, and returns the name of the previous one.
     pub(crate) fn assign_policy(&mut self, tx: &mut Transaction<'_>, category: Category, policy: Name) -> Name {
         let record = CategoryRecord { policy: policy.clone() };
-        tx.put(key::category(category), &record);
+        tx.put(category, &record);
         let before = self.policies.categories.insert(category, policy);
         before.unwrap_or_else(|| category.first_policy())
     }

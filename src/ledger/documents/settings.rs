@@ -13,8 +13,7 @@ use crate::documents::repeats::Repeats;
 use crate::documents::zone::ZoneOffsets;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::Record;
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::types::codec;
 use crate::types::counting::{CountingSettings, LaterCounting, Majority, TieRule};
 use crate::types::ids::{LedgerTime, Name, ProposalNo, SpaceId};
@@ -238,8 +237,7 @@ enum StoredSettings<S> {
 }
 
 impl Record for ProposalSettings {
-    const TABLE: Table = Table::ProposalSettings;
-    const NAME: &'static str = "settings of a proposal";
+    record!(in ProposalSettings, "settings of a proposal", key::proposal(no: ProposalNo));
 
     fn encode(&self) -> Vec<u8> {
         let stored = match self.counting.is_default() && self.time_zone.is_none() {

@@ -34,7 +34,7 @@ use crate::refusals::answer::{Answer, CastReceipt, Receipt};
 use crate::refusals::reason::{Reason, Unit};
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::record::{CommitteeRecord, CoreRecord, TokenGrant, key};
+use crate::tables::record::{CommitteeRecord, CoreRecord, TokenGrant};
 use crate::tables::transaction::{CommandResult, Transaction, outcome_of};
 use crate::tables::tree;
 use crate::types::audit::{AuditContent, AuditEntry};
@@ -116,7 +116,7 @@ impl Ledger {
         };
         self.store_votes(&mut tx);
         self.conduct.write(&mut tx);
-        tx.put(Vec::new(), &self.core);
+        tx.put((), &self.core);
         let (events, mut changes) = tx.finish();
         self.update_index(archive, &mut changes)?;
         Ok(AppliedEntry { answer, events, changes })
@@ -220,7 +220,7 @@ impl Ledger {
                     return Err(forbidden(principal, Reason::ReportCleaning).into());
                 }
                 let at = tx.time;
-                tx.put(key::number(node), &CleanedNodeRecord { index, at });
+                tx.put(node, &CleanedNodeRecord { index, at });
                 Ok(Receipt::Done)
             }
             Command::ChangeMember { node, change, .. } => {
@@ -278,7 +278,7 @@ impl Ledger {
             self.core.level = to;
             if to.supports_large_electorates() && !before.supports_large_electorates() {
                 for agent in self.agents.iter() {
-                    tx.keep(key::agent(&agent.id), agent);
+                    tx.keep(&agent.id, agent);
                 }
             }
             if self.core.proposals == 0 {
@@ -305,15 +305,14 @@ impl Ledger {
         space: Option<SpaceId>,
     ) {
         if let Some(space) = space {
-            let row_key = key::number(self.core.audit_entries);
-            tx.keep(row_key, &EntrySpace(space));
+            tx.keep(self.core.audit_entries, &EntrySpace(space));
         }
         let link = AuditContent { index: tx.index, time: tx.time, principal, kind, payload, outcome };
         let entry = AuditEntry::chain(self.core.audit_entries, self.core.audit_head, &link);
         self.core.audit_entries = self.core.audit_entries.saturating_add(1);
         self.core.audit_head = entry.hash;
         tree::grow(&mut self.tree, tx, &entry.hash);
-        tx.put(key::number(entry.seq), &entry);
+        tx.put(entry.seq, &entry);
     }
 
     /// Updates the number of proposals with each status. `from` is `None` for a new proposal.

@@ -173,7 +173,7 @@ impl Ledger {
                 joint_key: frozen.joint_key,
                 meeting: frozen.meeting,
             };
-            tx.put(key::round(no, record.round), &round);
+            tx.put((no, record.round), &round);
         }
         if let Some(voting) = &voting {
             // The answers of the previous round are about to be replaced, so the conduct records of its voters must be
@@ -205,7 +205,7 @@ impl Ledger {
         let missing =
             |what: &str| ArchiveError { reason: format!("{no} is {} and has no {what}", record.status.as_str()) };
         let last = record.closed.as_ref().ok_or_else(|| missing("closing"))?.ordinal;
-        let closing = tx.read::<ClosingRecord>(&key::number(last.0))?;
+        let closing = tx.read::<ClosingRecord>(last)?;
         let closing = closing.ok_or_else(|| missing("record of its closing"))?;
         let result = tx.full_result(last, &closing, record.frozen.as_ref())?;
         let closing = ClosingRecord {
@@ -233,7 +233,7 @@ impl Ledger {
         let (no, outcome) = (record.no, closing.outcome);
         self.core.closings = self.core.closings.saturating_add(1);
         let ordinal = Ordinal(self.core.closings);
-        let change = closing.put(key::number(ordinal.0));
+        let change = closing.put(ordinal);
         let digest = closing_digest(change.value.as_deref().unwrap_or_default());
         tx.changes.push(change);
         let needs_own_row = record.frozen.as_ref().is_some_and(|it| {
@@ -258,7 +258,7 @@ impl Ledger {
         });
         if outcome == Outcome::Sealed {
             // The proposal has the status `voting` until its ballots are decrypted.
-            tx.put(key::proposal(no), &record);
+            tx.put(no, &record);
         } else {
             self.move_to(tx, &mut record, outcome.status());
         }
@@ -269,7 +269,7 @@ impl Ledger {
         let decides = u64::from(change.is_some());
         self.core.changes_waiting = self.core.changes_waiting.saturating_add(decides);
         let waiting = UncertifiedRecord { proposal: no, change, tree_root: self.tree.root() };
-        tx.put(key::number(ordinal.0), &waiting);
+        tx.put(ordinal, &waiting);
         Ok(())
     }
 

@@ -1,8 +1,7 @@
 //! Numbers and stores the events of a log entry.
 
 use crate::memory::state::Ledger;
-use crate::tables::record::{EventRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::EventRecord;
 use crate::tables::transaction::Transaction;
 use crate::types::event::{Event, EventKind, EventPosition};
 
@@ -17,12 +16,12 @@ impl Ledger {
             tx.unstored_votes.push(event.clone());
         } else {
             self.store_votes(tx);
-            tx.keep(key::number(self.core.events), &EventRecord::One(event.clone()));
+            tx.keep(self.core.events, &EventRecord::One(event.clone()));
         }
         if !self.core.level.keeps_events()
             && let Some(gone) = self.core.events.checked_sub(EVENTS_KEPT)
         {
-            tx.delete(Table::Events, key::number(gone));
+            tx.remove::<EventRecord>(gone);
         }
         self.core.events = self.core.events.saturating_add(1);
         tx.events.push(event);
@@ -33,7 +32,7 @@ impl Ledger {
         let votes = std::mem::take(&mut tx.unstored_votes);
         if !votes.is_empty() {
             let last = self.core.events.saturating_sub(1);
-            tx.keep(key::number(last), &EventRecord::Votes(votes));
+            tx.keep(last, &EventRecord::Votes(votes));
         }
     }
 }

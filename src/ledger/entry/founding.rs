@@ -26,7 +26,9 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
 use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::{CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, key};
+use crate::tables::record::{
+    CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, UncertifiedRecord,
+};
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::event::EventKind;
@@ -171,7 +173,7 @@ pub(crate) fn first_uncertified(archive: &dyn Archive) -> Result<Ordinal, Archiv
         first = <[u8; 8]>::try_from(row_key).ok().map(u64::from_be_bytes);
         std::ops::ControlFlow::Break(())
     })?;
-    let closings = CoreRecord::read(archive, &[])?.unwrap_or_default().closings;
+    let closings = CoreRecord::read(archive, ())?.unwrap_or_default().closings;
     Ok(first.map_or(Ordinal(closings).next(), Ordinal))
 }
 
@@ -197,7 +199,7 @@ impl Ledger {
         if self.lacks_statements(tx, &founding.committee)? {
             let tables = Vec::new();
             let epoch = founding.committee.epoch;
-            tx.put(key::number(epoch), &FoundingRecord { tables, ..stored });
+            tx.put(epoch, &FoundingRecord { tables, ..stored });
             return Ok(Receipt::Done);
         }
         let since = founded_since(tx.archive, &self.core, !is_first)?;
@@ -211,9 +213,9 @@ impl Ledger {
                 return Err(Refusal::mismatch(field, signed, expected).into());
             }
         }
-        tx.put(key::number(record.epoch), &record);
+        tx.put(record.epoch, &record);
         if self.core.level.compares_tables() {
-            tx.put(key::number(record.epoch), &stored);
+            tx.put(record.epoch, &stored);
         }
         if self.core.level.announces_foundings() {
             let epoch = record.epoch;
@@ -243,10 +245,9 @@ impl Ledger {
 
     /// Returns true if this committee was founded at a level that did not store the statements.
     fn lacks_statements(&self, tx: &Transaction<'_>, committee: &CommitteeRecord) -> Result<bool, ArchiveError> {
-        let row_key = key::number(committee.epoch);
         Ok(self.core.level.compares_tables()
-            && tx.read::<CommitteeRecord>(&row_key)?.as_ref() == Some(committee)
-            && tx.read::<FoundingRecord>(&row_key)?.is_none())
+            && tx.read::<CommitteeRecord>(committee.epoch)?.as_ref() == Some(committee)
+            && tx.read::<FoundingRecord>(committee.epoch)?.is_none())
     }
 
     /// Repeats all undecided rounds, since the new committee could not certify them.
@@ -260,11 +261,11 @@ impl Ledger {
             if self.agenda.voting(no).is_some() {
                 self.close(tx, no, Outcome::Cancelled)?;
                 // This closing comes before the first one that the committee certifies, so it needs no certificate.
-                tx.delete(Table::Uncertified, key::number(self.core.closings));
+                tx.remove::<UncertifiedRecord>(Ordinal(self.core.closings));
             } else {
                 self.agenda.remove_proposal(tx, no);
             }
-            if let Some(record) = tx.read::<ProposalRecord>(&key::proposal(no))? {
+            if let Some(record) = tx.read::<ProposalRecord>(no)? {
                 self.repeat_round(tx, record)?;
             }
         }

@@ -3,8 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::tables::transaction::Transaction;
 
 /// New variants are appended, and none are reordered.
@@ -48,7 +47,7 @@ impl MemberChange {
             Self::Promote | Self::Move { .. } | Self::Remove => None,
         };
         if let Some(role) = role {
-            tx.put(key::number(node), &role);
+            tx.put(node, &role);
         }
         Ok(())
     }
@@ -60,13 +59,10 @@ pub struct LearnerRecord {
     pub is_standby: bool,
 }
 
-impl Record for LearnerRecord {
-    const TABLE: Table = Table::Learners;
-    const NAME: &'static str = "role of a learner";
-}
+record!(LearnerRecord in Learners, "role of a learner", key::number(node: u64));
 
 impl LearnerRecord {
     pub fn of(archive: &dyn Archive, node: u64) -> Result<Option<Self>, ArchiveError> {
-        Self::read(archive, &key::number(node))
+        Self::read(archive, node)
     }
 }

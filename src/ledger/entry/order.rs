@@ -7,7 +7,7 @@ use crate::memory::state::Ledger;
 use crate::people::custody::refusing_key;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::tables::record::{OrderSeqRecord, key};
+use crate::tables::record::OrderSeqRecord;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::principal::Principal;
 
@@ -78,11 +78,11 @@ impl Ledger {
         };
         let verified = checked.statement.verify_with(&key, &self.signatures);
         verified.map_err(|error| Refusal::bad_signature(&error))?;
-        let last = tx.read::<OrderSeqRecord>(&key::kid(&kid))?;
+        let last = tx.read::<OrderSeqRecord>(&kid)?;
         if let Some(OrderSeqRecord { seq: last }) = last.filter(|last| seq <= last.seq) {
             return Err(Refusal::StaleSeq { seq, last }.into());
         }
-        tx.put(key::kid(&kid), &OrderSeqRecord { seq });
+        tx.put(&kid, &OrderSeqRecord { seq });
         Ok(())
     }
 }

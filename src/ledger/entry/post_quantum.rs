@@ -14,8 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{CommitteeRecord, CoreRecord, Record, SeatRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::{CommitteeRecord, CoreRecord, Record, SeatRecord, key, record};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::joint_key::SeatSignature;
 
@@ -67,29 +66,23 @@ impl KeyAnnouncement {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PostQuantumKeys(Vec<KeyAnnouncement>);
 
-impl Record for PostQuantumKeys {
-    const TABLE: Table = Table::PostQuantumKeys;
-    const NAME: &'static str = "quantum-safe keys";
-}
+record!(PostQuantumKeys in PostQuantumKeys, "quantum-safe keys", key::only());
 
 /// A [`KeyList`] as a note with all signatures so far. An epoch gets another list whenever a seat adds its key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyListRecord(String);
 
-impl Record for KeyListRecord {
-    const TABLE: Table = Table::KeyLists;
-    const NAME: &'static str = "list of quantum-safe keys";
+record!(KeyListRecord in KeyLists, "list of quantum-safe keys", list_key(list: &'a KeyList));
+
+fn list_key(list: &KeyList) -> Vec<u8> {
+    let keys = u64::try_from(list.cosigners().len()).unwrap_or(u64::MAX);
+    [key::number(list.epoch()), key::number(keys)].concat()
 }
 
 impl KeyListRecord {
-    fn row_key(list: &KeyList) -> Vec<u8> {
-        let keys = u64::try_from(list.cosigners().len()).unwrap_or(u64::MAX);
-        [key::number(list.epoch()), key::number(keys)].concat()
-    }
-
     /// Reads the signatures that a list has so far. Its row can have a list with a key that a seat had falsely claimed.
     fn note(archive: &dyn Archive, list: &KeyList) -> Result<Option<Note>, ArchiveError> {
-        let record = Self::read(archive, &Self::row_key(list))?;
+        let record = Self::read(archive, list)?;
         let note = record.map(|record| Note::parse(record.0.as_bytes()));
         let note = note.transpose().map_err(|error| ArchiveError { reason: format!("{}: {error}", Self::NAME) })?;
         Ok(note.filter(|note| note.text() == list.to_string()))
@@ -132,7 +125,7 @@ impl PostQuantumKeys {
         };
         let Some(cosigner) = self.cosigner(cluster, seat) else {
             let announcement = Box::new(KeyAnnouncement::sign(cluster, seat_key, secret.public()));
-            let level = CoreRecord::read(archive, &[])?.unwrap_or_default().level;
+            let level = CoreRecord::read(archive, ())?.unwrap_or_default().level;
             return Ok(Some(if level.proves_post_quantum_keys() {
                 let proof = secret.sign_digest(&announcement.possession(cluster));
                 PostQuantumStep::Prove(announcement, proof)
@@ -187,14 +180,14 @@ impl PostQuantumKeys {
 
 impl Ledger {
     pub(crate) fn take_post_quantum_step(&self, tx: &mut Transaction<'_>, step: PostQuantumStep) -> CommandResult {
-        let (cluster, keys) = (&self.trust.cluster_id, tx.read::<PostQuantumKeys>(&[])?);
+        let (cluster, keys) = (&self.trust.cluster_id, tx.read::<PostQuantumKeys>(())?);
         match (step, keys, self.committee()) {
-            (PostQuantumStep::Start, None, _) => tx.put(Vec::new(), &PostQuantumKeys::default()),
+            (PostQuantumStep::Start, None, _) => tx.put((), &PostQuantumKeys::default()),
             (PostQuantumStep::Announce(new), Some(keys), Some(committee))
                 if !self.core.level.proves_post_quantum_keys() =>
             {
                 if let Some(keys) = keys.with(cluster, committee, *new) {
-                    tx.put(Vec::new(), &keys);
+                    tx.put((), &keys);
                 }
             }
             (PostQuantumStep::Prove(new, proof), Some(mut keys), Some(committee))
@@ -203,7 +196,7 @@ impl Ledger {
                 // Another seat may have claimed this key below level 7.
                 keys.0.retain(|it| it.key != new.key || it.seat_key == new.seat_key);
                 if let Some(keys) = keys.with(cluster, committee, *new) {
-                    tx.put(Vec::new(), &keys);
+                    tx.put((), &keys);
                 }
             }
             (PostQuantumStep::SignList(note), Some(keys), Some(committee)) => {
@@ -239,14 +232,14 @@ fn add_signatures(
         let lines = earlier.iter().chain([&note]).flat_map(Note::signatures);
         let note = Note::new(text, lines.cloned().collect());
         let note = note.expect("a list and two lines of each seat make a note");
-        tx.put(KeyListRecord::row_key(&list), &KeyListRecord(note.to_text()));
+        tx.put(&list, &KeyListRecord(note.to_text()));
     }
     Ok(())
 }
 
 /// Returns the announced keys, or `None` if nobody has started quantum-safe checkpoints.
 pub fn post_quantum_keys(archive: &dyn Archive) -> Result<Option<PostQuantumKeys>, ArchiveError> {
-    PostQuantumKeys::read(archive, &[])
+    PostQuantumKeys::read(archive, ())
 }
 
 /// Returns the lists of an epoch as signed notes. The one with the most keys is the last.

@@ -31,7 +31,7 @@ impl RowOwner {
             | EventKind::MeetingCalled { by: agent, .. }
             | EventKind::KeyRequested { agent, .. } => Self::Agent(agent.clone()),
             EventKind::ErasureOrdered { erasure, .. } | EventKind::TextsErased { erasure, .. } => {
-                let order = ErasureRecord::read(archive, &key::number(erasure.0))?;
+                let order = ErasureRecord::read(archive, *erasure)?;
                 order.map_or(Self::Default, |order| order.subject.into())
             }
             event @ (EventKind::ProposalCreated { .. }
@@ -49,12 +49,12 @@ impl RowOwner {
     pub(crate) fn space(&self, archive: &dyn Archive) -> Result<Option<SpaceRecord>, ArchiveError> {
         match self {
             Self::Proposal(no) => space_of(archive, *no),
-            Self::Closing(ordinal) => match ClosingRecord::read(archive, &key::number(ordinal.0))? {
+            Self::Closing(ordinal) => match ClosingRecord::read(archive, *ordinal)? {
                 Some(closing) => space_of(archive, closing.proposal),
                 None => Ok(None),
             },
             Self::Agent(id) => space_of_agent(archive, id),
-            Self::Space(id) => SpaceRecord::read(archive, &key::space(id)),
+            Self::Space(id) => SpaceRecord::read(archive, id),
             Self::Everybody | Self::Default => Ok(None),
         }
     }

@@ -61,7 +61,7 @@ impl Ledger {
     }
 
     fn fill_index(&mut self, archive: &dyn Archive) -> Result<Vec<Change>, ArchiveError> {
-        let (first, mut from) = match IndexProgress::read(archive, &[])? {
+        let (first, mut from) = match IndexProgress::read(archive, ())? {
             Some(IndexProgress::Before { table, key }) => (table, key),
             _ => (0, Vec::new()),
         };
@@ -85,7 +85,7 @@ impl Ledger {
             }
         }
         self.is_index_complete = progress == IndexProgress::Complete;
-        let mut changes = vec![progress.put(Vec::new())];
+        let mut changes = vec![progress.put(())];
         for (table, row_key, value) in rows {
             changes.extend(self.index_rows(archive, table, &row_key, &value)?);
         }

@@ -1,6 +1,6 @@
 //! Host names that lead to spaces.
 
-use super::records::{HostSpace, LookRecord, host_key};
+use super::records::{HostSpace, LookRecord};
 use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
 use crate::memory::state::Ledger;
@@ -9,7 +9,6 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::duties::AfterRestore;
-use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::Name;
 use crate::types::level::Level;
@@ -50,17 +49,17 @@ impl Operation for SetHostName {
             if !is_host_name(host) {
                 return Err(Refusal::invalid("host", Reason::NotAHostName).into());
             }
-            let holder = tx.read(&host_key(host))?;
+            let holder = tx.read(host.as_str())?;
             if holder.is_some_and(|HostSpace(holder)| holder != space) {
                 return Err(Refusal::invalid("host", Reason::HostNameInUse).into());
             }
         }
         let before = tx.look(Some(&space))?;
         if let Some(old) = &before.host_name {
-            tx.delete(Table::HostNames, host_key(old));
+            tx.remove::<HostSpace>(old);
         }
         if let Some(host) = &self.host {
-            tx.put(host_key(host), &HostSpace(space.clone()));
+            tx.put(host.as_str(), &HostSpace(space.clone()));
         }
         let look = LookRecord { host_name: self.host.map(|host| host.to_ascii_lowercase()), ..before };
         tx.keep_look(Some(&space), &look);

@@ -19,7 +19,6 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::colour::Colour;
 use crate::types::ids::{DEFAULT_SPACE, Name, SpaceId};
@@ -27,7 +26,7 @@ use crate::types::image::Image;
 use crate::types::kinds::Role;
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
-use records::{LogoRecord, LogoSummary, LookRecord, host_key, logo_key, look_key};
+use records::{LogoRecord, LogoSummary, LookRecord, look_key};
 
 /// The longest title, in characters.
 pub const LOOK_TITLE_CHARS_MAX: usize = 60;
@@ -135,10 +134,10 @@ impl Operation for SetLogo {
         let after = LookRecord { logo: logo.as_ref().map(|(summary, _)| *summary), ..before.clone() };
         ledger.replace_look(tx, space.as_ref(), &before, &after)?;
         if let Some(old) = before.logo {
-            tx.delete(Table::Logos, logo_key(&old.id));
+            tx.remove::<LogoRecord>(&old.id);
         }
         if let Some((summary, record)) = logo {
-            tx.put(logo_key(&summary.id), &record);
+            tx.put(&summary.id, &record);
         }
         Ok(Receipt::Done)
     }
@@ -199,30 +198,25 @@ impl Ledger {
 
 impl Transaction<'_> {
     fn look(&self, space: Option<&SpaceId>) -> Result<LookRecord, ArchiveError> {
-        Ok(self.read(&look_key(space))?.unwrap_or_default())
+        Ok(self.read(space)?.unwrap_or_default())
     }
 
     fn keep_look(&mut self, space: Option<&SpaceId>, look: &LookRecord) {
-        if *look == LookRecord::default() {
-            self.delete(Table::Looks, look_key(space))
-        } else {
-            self.put(look_key(space), look)
-        }
+        if *look == LookRecord::default() { self.remove::<LookRecord>(space) } else { self.put(space, look) }
     }
 
     /// Deletes the look, the logo and the host name of a space that is removed.
     pub(crate) fn remove_look(&mut self, space: &SpaceId) -> Result<(), ArchiveError> {
-        let row_key = look_key(Some(space));
-        let Some(look) = self.read::<LookRecord>(&row_key)? else {
+        let Some(look) = self.read::<LookRecord>(Some(space))? else {
             return Ok(());
         };
         if let Some(logo) = look.logo {
-            self.delete(Table::Logos, logo_key(&logo.id));
+            self.remove::<LogoRecord>(&logo.id);
         }
         if let Some(host) = look.host_name {
-            self.delete(Table::HostNames, host_key(&host));
+            self.remove::<records::HostSpace>(&host);
         }
-        self.delete(Table::Looks, row_key);
+        self.remove::<LookRecord>(Some(space));
         Ok(())
     }
 }

@@ -5,8 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::memory::state::spaces::SpaceRecord;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::types::colour::Colour;
 use crate::types::ids::SpaceId;
 use crate::types::image::Image;
@@ -23,10 +22,7 @@ pub struct LookRecord {
     pub host_name: Option<String>,
 }
 
-impl Record for LookRecord {
-    const TABLE: Table = Table::Looks;
-    const NAME: &'static str = "look";
-}
+record!(LookRecord in Looks, "look", look_key(space: Option<&'a SpaceId>));
 
 impl LookRecord {
     /// The size that counts towards a space's limit of megabytes.
@@ -52,19 +48,13 @@ pub struct LogoRecord {
     pub file: Vec<u8>,
 }
 
-impl Record for LogoRecord {
-    const TABLE: Table = Table::Logos;
-    const NAME: &'static str = "logo";
-}
+record!(LogoRecord in Logos, "logo", logo_key(id: &'a Digest));
 
 /// The space to which a host name leads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HostSpace(pub SpaceId);
 
-impl Record for HostSpace {
-    const TABLE: Table = Table::HostNames;
-    const NAME: &'static str = "space of a host name";
-}
+record!(HostSpace in HostNames, "space of a host name", host_key(host: &'a str));
 
 /// The key of a space's look. The key of the cluster's look is empty.
 pub(super) fn look_key(space: Option<&SpaceId>) -> Vec<u8> {
@@ -81,17 +71,17 @@ pub(super) fn host_key(host: &str) -> Vec<u8> {
 
 /// Returns the look of a space, or of the cluster for `None`.
 pub fn look(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<LookRecord, ArchiveError> {
-    Ok(LookRecord::read(archive, &look_key(space))?.unwrap_or_default())
+    Ok(LookRecord::read(archive, space)?.unwrap_or_default())
 }
 
 pub fn logo(archive: &dyn Archive, id: &Digest) -> Result<Option<LogoRecord>, ArchiveError> {
-    LogoRecord::read(archive, &logo_key(id))
+    LogoRecord::read(archive, id)
 }
 
 /// Returns the space to which a host name leads.
 pub fn space_of_host(archive: &dyn Archive, host: &str) -> Result<Option<SpaceRecord>, ArchiveError> {
-    match HostSpace::read(archive, &host_key(host))? {
-        Some(HostSpace(space)) => SpaceRecord::read(archive, &key::space(&space)),
+    match HostSpace::read(archive, host)? {
+        Some(HostSpace(space)) => SpaceRecord::read(archive, &space),
         None => Ok(None),
     }
 }

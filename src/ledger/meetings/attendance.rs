@@ -17,7 +17,7 @@ use crate::types::principal::AuthorizedGroup;
 
 impl MeetingRecord {
     pub(super) fn attendee(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<Attendee, ArchiveError> {
-        Ok(tx.read(&self.meeting.attendee_key(id))?.unwrap_or_default())
+        Ok(tx.read((&self.meeting, id))?.unwrap_or_default())
     }
 }
 

@@ -7,7 +7,7 @@ use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::memory::state::Ledger;
 use crate::refusals::meeting::MeetingFault;
 use crate::refusals::refusal::Refusal;
-use crate::tables::record::{ClosingRecord, ProposalRecord, Tally, key};
+use crate::tables::record::{ClosingRecord, ProposalRecord, Tally};
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::{Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;
@@ -31,7 +31,7 @@ impl Ledger {
 
 impl Business<'_> {
     fn proposal(&self, no: ProposalNo) -> Result<ProposalRecord, CommandError> {
-        Ok(self.tx.read(&key::proposal(no))?.ok_or_else(|| Refusal::unknown_proposal(no))?)
+        Ok(self.tx.read(no)?.ok_or_else(|| Refusal::unknown_proposal(no))?)
     }
 
     pub(crate) fn is_unopened(&self, no: ProposalNo) -> Result<bool, CommandError> {
@@ -105,16 +105,16 @@ impl Business<'_> {
         let Some(closed) = self.proposal(no)?.closed else {
             return Ok(false);
         };
-        let tally = match self.tx.read::<ClosingRecord>(&key::number(closed.ordinal.0))? {
+        let tally = match self.tx.read::<ClosingRecord>(closed.ordinal)? {
             Some(closing) => Some(closing.tally),
             // Readers do not see the closing of a hidden vote.
-            None => self.tx.read::<Tally>(&key::proposal(no))?,
+            None => self.tx.read::<Tally>(no)?,
         };
         Ok(tally.is_some_and(|it| it.cast > 0))
     }
 
     fn has_shown_count(&self, no: ProposalNo) -> Result<bool, CommandError> {
-        let settings: ProposalSettings = self.tx.read(&key::proposal(no))?.unwrap_or_default();
+        let settings: ProposalSettings = self.tx.read(no)?.unwrap_or_default();
         Ok(settings.results == AnswerVisibility::Always && self.has_closed_with_ballots(no)?)
     }
 

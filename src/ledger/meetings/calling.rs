@@ -56,7 +56,7 @@ impl AppliedEntry {
             | MeetingEvent::Cancelled(_)
             | MeetingEvent::Drafted(_) => None,
         };
-        let read = |id: &AgentId| tx.read::<Attendee>(&record.meeting.attendee_key(id));
+        let read = |id: &AgentId| tx.read::<Attendee>((&record.meeting, id));
         let own = entry.by.as_ref().map(read).transpose()?.flatten();
         let mut attendees = Attendees::new();
         for id in entry.by.iter().chain(named).chain(own.iter().filter_map(|own| own.holder.as_ref())) {

@@ -13,7 +13,6 @@ use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::meeting::MeetingFault;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::counting::{CountingSettings, NONE_OPTION};
 use crate::types::ids::{OptionId, ProposalNo};
@@ -31,7 +30,7 @@ pub(super) struct Wording {
 impl Wording {
     fn read(tx: &Transaction<'_>, no: ProposalNo) -> Result<Self, ArchiveError> {
         let (text, document) = read_document_text(tx, no)?;
-        let settings = tx.read(&key::proposal(no))?.unwrap_or_default();
+        let settings = tx.read(no)?.unwrap_or_default();
         Ok(Self { text, document, settings })
     }
 

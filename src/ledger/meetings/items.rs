@@ -13,7 +13,7 @@ use crate::refusals::meeting::MeetingFault;
 use crate::refusals::refusal::Refusal;
 use crate::rules::meeting::MeetingRules;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ProposalRecord, key};
+use crate::tables::record::ProposalRecord;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::ProposalNo;
 use crate::types::kinds::{Method, Outcome, ProposalType};
@@ -156,7 +156,7 @@ impl Ledger {
         if !self.core.level.has_meetings() {
             return Ok(None);
         }
-        let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+        let settings = tx.read::<ProposalSettings>(no)?;
         let id = settings.and_then(|settings| settings.counting.later.meeting);
         Ok(id.map(|id| tx.meeting(id)).transpose()?.flatten())
     }

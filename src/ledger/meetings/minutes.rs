@@ -14,7 +14,7 @@ use crate::refusals::meeting::MeetingFault;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, ClosingRecord, ProposalRecord, key};
+use crate::tables::record::{AgentRecord, ClosingRecord, ProposalRecord};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::ids::{AgentId, OptionId};
 use crate::types::kinds::Outcome;
@@ -52,7 +52,7 @@ impl Ledger {
             return Ok(None);
         };
         // The closing may belong to this log entry, whose results are not in the archive yet.
-        let Some(closing) = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.filter(|it| it.index < tx.index) else {
+        let Some(closing) = tx.read::<ClosingRecord>(ordinal)?.filter(|it| it.index < tx.index) else {
             return Ok(None);
         };
         let result = tx.full_result(ordinal, &closing, vote.frozen.as_ref())?;
@@ -72,7 +72,7 @@ impl Ledger {
         let officers = plan.officers();
         members.extend(officers.chain(meeting.notice.iter().map(|notice| &notice.by)).cloned());
         for member in members {
-            if let Some(AgentRecord { name: words, .. }) = tx.read(&key::agent(&member))? {
+            if let Some(AgentRecord { name: words, .. }) = tx.read(&member)? {
                 // Any order to erase the member's texts covers the name, also one that is waiting.
                 let row = MinutesText { text: None, salt: [0; 16], at: Default::default() };
                 texts.push(DraftedText { member, subject: NAME_SUBJECT.to_owned(), words, row });
@@ -156,7 +156,7 @@ impl Operation for DraftMinutes {
         ledger.take_room(tx, writer, bytes)?;
         let record = applied.store(tx);
         for text in texts {
-            tx.keep(record.meeting.text_key(&text.member, &text.subject), &text.row);
+            tx.keep((&record.meeting, &text.member, text.subject.as_str()), &text.row);
         }
         Ok(Receipt::Done)
     }

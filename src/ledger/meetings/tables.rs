@@ -11,7 +11,7 @@ use super::state::Meeting;
 use crate::documents::settings::ItemLinks;
 use crate::rules::meeting::MeetingRules;
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
-use crate::tables::record::{Record, key};
+use crate::tables::record::{Record, key, record};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo, SpaceId};
@@ -106,22 +106,12 @@ pub struct MinutesText {
     pub at: LedgerTime,
 }
 
-macro_rules! records {
-    ($($record:ident: $table:ident, $name:literal;)+) => {$(
-        impl Record for $record {
-            const TABLE: Table = Table::$table;
-            const NAME: &'static str = $name;
-        }
-    )+};
-}
-
-records! {
-    AdoptedRules: MeetingRules, "rules for meetings";
-    MeetingRecord: Meetings, "meeting";
-    MeetingEntry: MeetingLog, "entry of a meeting";
-    Attendee: Attendance, "attendee";
-    MinutesText: MinutesTexts, "text of minutes";
-}
+record!(AdoptedRules in MeetingRules, "rules for meetings", key::of_space(space: Option<&'a SpaceId>));
+record!(MeetingRecord in Meetings, "meeting", Meeting::key(meeting: &'a Meeting));
+record!(MeetingEntry in MeetingLog, "entry of a meeting", Meeting::entry_key(meeting: &'a Meeting, number: u32));
+record!(Attendee in Attendance, "attendee", Meeting::attendee_key(meeting: &'a Meeting, id: &'a AgentId));
+record!(MinutesText in MinutesTexts, "text of minutes",
+    Meeting::text_key(meeting: &'a Meeting, member: &'a AgentId, subject: &'a str));
 
 impl Meeting {
     /// The key of the meeting's record, and the prefix of its other rows.
@@ -145,12 +135,12 @@ impl Meeting {
 
 /// Returns the rules for the meetings of a space. `None` stands for `default`.
 pub fn meeting_rules(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Option<AdoptedRules>, ArchiveError> {
-    AdoptedRules::read(archive, &key::of_space(space))
+    AdoptedRules::read(archive, space)
 }
 
 pub fn meeting(archive: &dyn Archive, id: Digest) -> Result<Option<MeetingRecord>, ArchiveError> {
     match archive.get(Table::MeetingKeys, id.as_bytes())? {
-        Some(row_key) => MeetingRecord::read(archive, &row_key),
+        Some(row_key) => MeetingRecord::read_row(archive, &row_key),
         None => Ok(None),
     }
 }
@@ -186,7 +176,7 @@ pub fn meeting_log(
 }
 
 pub fn attendee(archive: &dyn Archive, meeting: &Meeting, id: &AgentId) -> Result<Option<Attendee>, ArchiveError> {
-    Attendee::read(archive, &meeting.attendee_key(id))
+    Attendee::read(archive, (meeting, id))
 }
 
 pub fn attendance(archive: &dyn Archive, meeting: &Meeting) -> Result<Attendees, ArchiveError> {
@@ -200,7 +190,7 @@ pub fn minutes_text(
     member: &AgentId,
     subject: &str,
 ) -> Result<Option<MinutesText>, ArchiveError> {
-    MinutesText::read(archive, &meeting.text_key(member, subject))
+    MinutesText::read(archive, (meeting, member, subject))
 }
 
 impl Transaction<'_> {
@@ -212,7 +202,7 @@ impl Transaction<'_> {
         let space = self.space_of(proposal)?;
         let replaced = meeting_rules(&self.with_changes(), space.as_ref())?;
         let earlier = replaced.map_or_else(Vec::new, |it| [it.earlier, vec![(it.proposal, self.time)]].concat());
-        self.put(key::of_space(space.as_ref()), &AdoptedRules { rules, proposal, earlier });
+        self.put(space.as_ref(), &AdoptedRules { rules, proposal, earlier });
         Ok(())
     }
 
@@ -244,7 +234,7 @@ impl Transaction<'_> {
     }
 
     pub(super) fn put_meeting(&mut self, record: &MeetingRecord) {
-        self.put(record.meeting.key(), record);
+        self.put(&record.meeting, record);
     }
 
     /// Stores a meeting whose log ends with a new entry, and the attendees whom this entry concerns.
@@ -255,16 +245,16 @@ impl Transaction<'_> {
             let (table, key, value) = (Table::MeetingKeys, meeting.id.as_bytes().to_vec(), Some(meeting.key()));
             self.changes.push(Change { table, key, value });
         }
-        self.put(meeting.entry_key(number), entry);
+        self.put((meeting, number), entry);
         for (id, attendee) in attendees {
-            self.put(meeting.attendee_key(id), attendee);
+            self.put((meeting, id), attendee);
         }
         self.put_meeting(record);
     }
 
     /// Erases a row of the minutes' texts unless it is newer than the order. Returns the number of erased texts.
     pub(crate) fn erase_minutes_text(&mut self, row_key: &[u8], ordered_at: LedgerTime) -> Result<u64, ArchiveError> {
-        let is_due = self.read::<MinutesText>(row_key)?.is_some_and(|text| text.at <= ordered_at);
+        let is_due = self.read_row::<MinutesText>(row_key)?.is_some_and(|text| text.at <= ordered_at);
         if is_due {
             self.delete(Table::MinutesTexts, row_key.to_vec());
         }

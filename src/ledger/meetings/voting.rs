@@ -344,7 +344,7 @@ impl Operation for CancelVote {
         let receipt = ledger.carry_out_step(tx, proposal, Step::Cancel)?;
         let record = applied.store(tx);
         if let text @ Some(_) = self.reason {
-            tx.put(record.meeting.text_key(chair, &no.to_string()), &MinutesText { text, salt: [0; 16], at: tx.time });
+            tx.put((&record.meeting, chair, &*no.to_string()), &MinutesText { text, salt: [0; 16], at: tx.time });
         }
         Ok(receipt)
     }

@@ -6,11 +6,10 @@ use std::collections::BTreeMap;
 use aegis_crypto::secret::JointKey;
 
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::{JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord};
 use crate::tables::transaction::Transaction;
 use crate::types::condition::Scalar;
-use crate::types::ids::{Name, ProposalNo};
+use crate::types::ids::ProposalNo;
 
 /// The parameter that allows secret votes. They stay an experiment until somebody outside the project has reviewed the
 /// proofs.
@@ -32,8 +31,7 @@ pub(crate) fn is_true(value: &Scalar) -> bool {
 
 impl KeyStock {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
-        let parameter: Name = SECRET_BALLOTS_PARAMETER.parse().expect("the name is valid");
-        let setting = <SettingRecord<Scalar> as Record>::read(archive, parameter.as_str().as_bytes())?;
+        let setting = SettingRecord::<Scalar>::read(archive, SECRET_BALLOTS_PARAMETER)?;
         let mut keys = BTreeMap::new();
         JointKeyRecord::each(archive, &[], None, |_, joint_key| {
             keys.insert(joint_key.id.number, joint_key);
@@ -41,7 +39,7 @@ impl KeyStock {
         })?;
         Ok(Self {
             parameter: setting.map(|setting| is_true(&setting.value)),
-            queue: KeyQueueRecord::read(archive, &[])?.unwrap_or_default(),
+            queue: KeyQueueRecord::read(archive, ())?.unwrap_or_default(),
             keys,
         })
     }
@@ -52,19 +50,19 @@ impl KeyStock {
 
     pub(crate) fn put(&mut self, tx: &mut Transaction<'_>, joint_key: JointKeyRecord) {
         let number = joint_key.id.number;
-        tx.put(key::number(number), &joint_key);
+        tx.put(number, &joint_key);
         self.keys.insert(number, joint_key);
     }
 
     /// Deletes the shares with this number. The seats then delete their secrets.
     pub(crate) fn delete(&mut self, tx: &mut Transaction<'_>, number: u64) {
         if self.keys.remove(&number).is_some() {
-            tx.delete(Table::JointKeys, key::number(number));
+            tx.remove::<JointKeyRecord>(number);
         }
     }
 
     pub(crate) fn put_queue(&self, tx: &mut Transaction<'_>) {
-        tx.put(Vec::new(), &self.queue);
+        tx.put((), &self.queue);
     }
 
     pub(crate) fn get(&self, number: u64) -> Option<&JointKeyRecord> {
@@ -76,7 +74,7 @@ impl KeyStock {
         self.keys.retain(|number, joint_key| {
             let is_useless = is_useless(joint_key);
             if is_useless {
-                tx.delete(Table::JointKeys, key::number(*number));
+                tx.remove::<JointKeyRecord>(*number);
             }
             !is_useless
         });

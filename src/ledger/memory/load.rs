@@ -32,14 +32,14 @@ impl Ledger {
     /// Fails if the archive cannot be read or its records contradict each other.
     pub fn load(archive: &dyn Archive, genesis: &Genesis) -> Result<Self, ArchiveError> {
         let trust = genesis.trust().clone();
-        let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
+        let core = CoreRecord::read(archive, ())?.unwrap_or_default();
         let mut ledger = Self {
             committee: epochs::newest(archive, &trust)?,
             certified_from: epochs::certified_from(archive, &trust)?,
             tree: tree::load(archive, core.audit_entries)?,
             policies: Policies::read(archive)?,
             spaces: Spaces::read(archive)?,
-            deciders: DecidersRecord::read(archive, &[])?.unwrap_or_default(),
+            deciders: DecidersRecord::read(archive, ())?.unwrap_or_default(),
             approval_rules: ApprovalRules::read(archive)?,
             delegations: Delegations::read(archive)?,
             erasures: Erasures::read(archive)?,
@@ -61,14 +61,14 @@ impl Ledger {
     }
 
     fn load_open(&mut self, archive: &dyn Archive, no: ProposalNo) -> Result<(), ArchiveError> {
-        let record = ProposalRecord::read(archive, &key::proposal(no))?.ok_or_else(|| missing("proposal", no))?;
+        let record = ProposalRecord::read(archive, no)?.ok_or_else(|| missing("proposal", no))?;
         let voting = match &record.frozen {
             Some(frozen) if record.status == Status::Voting => {
                 Some(self.load_voting(archive, &record, frozen.clone())?)
             }
             _ => None,
         };
-        let space = ProposalSpace::read(archive, &key::proposal(no))?;
+        let space = ProposalSpace::read(archive, no)?;
         self.agenda.load(OpenProposal { record, voting }, space.map(|it| it.0));
         Ok(())
     }

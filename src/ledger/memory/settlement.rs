@@ -14,7 +14,7 @@ use crate::memory::state::voting::Voting;
 use crate::memory::tally::{is_contested, side_of_most};
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::lists::PART_LEN;
-use crate::tables::record::{Answered, AnswersRecord, Chore, ClosingRecord, FrozenTerms, ProposalRecord, Tally, key};
+use crate::tables::record::{Answered, AnswersRecord, Chore, ClosingRecord, FrozenTerms, ProposalRecord, Tally};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
@@ -92,11 +92,9 @@ impl Ledger {
                 // A node that loads the ledger now gets this range, and the state of all nodes must be equal.
                 self.chores = 0..0;
             }
-            let row_key = key::number(next);
-            let chore = tx
-                .read::<Chore>(&row_key)?
-                .ok_or_else(|| ArchiveError { reason: format!("chore {next} is missing") })?;
-            tx.delete(Table::Chores, row_key);
+            let chore =
+                tx.read::<Chore>(next)?.ok_or_else(|| ArchiveError { reason: format!("chore {next} is missing") })?;
+            tx.remove::<Chore>(next);
             self.carry_out_chore(tx, chore)?;
             most = most.saturating_sub(1);
         }
@@ -116,7 +114,7 @@ impl Ledger {
                 self.carry_out_chore(tx, chore)?;
                 most = most.saturating_sub(1);
             } else {
-                tx.put(key::number(self.chores.end), &chore);
+                tx.put(self.chores.end, &chore);
                 self.chores.end = self.chores.end.saturating_add(1);
             }
         }
@@ -126,9 +124,9 @@ impl Ledger {
     /// Returns the chores that a final closing requires.
     fn chores_of(&mut self, tx: &mut Transaction<'_>, ordinal: Ordinal) -> Result<Vec<Chore>, ArchiveError> {
         let missing = |what: &str| ArchiveError { reason: format!("closing {} is final and has no {what}", ordinal.0) };
-        let closing = tx.read::<ClosingRecord>(&key::number(ordinal.0))?.ok_or_else(|| missing("record"))?;
+        let closing = tx.read::<ClosingRecord>(ordinal)?.ok_or_else(|| missing("record"))?;
         let no = closing.proposal;
-        let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+        let record = tx.read::<ProposalRecord>(no)?;
         let frozen = record.and_then(|record| record.frozen);
         let frozen = frozen.ok_or_else(|| missing("frozen rules"))?;
         let mut chores = Vec::new();
@@ -192,7 +190,7 @@ impl Ledger {
                     self.update_conduct(tx, proposal, answered, contested, right);
                 }
                 if right.is_some() {
-                    tx.put(key::part(proposal, part), &AnswersRecord { answers });
+                    tx.put((proposal, part), &AnswersRecord { answers });
                 }
                 Ok(())
             }
@@ -205,7 +203,7 @@ impl Ledger {
                         });
                     }
                 }
-                tx.delete(Table::Answers, key::part(proposal, part));
+                tx.remove::<AnswersRecord>((proposal, part));
                 Ok(())
             }
         }
@@ -287,7 +285,7 @@ impl Transaction<'_> {
         let Some(Ordinal(earlier)) = closing.supersedes else {
             return Ok(false);
         };
-        let earlier = self.read::<ClosingRecord>(&key::number(earlier))?;
+        let earlier = self.read::<ClosingRecord>(Ordinal(earlier))?;
         Ok(earlier.is_some_and(|earlier| earlier.round == closing.round))
     }
 

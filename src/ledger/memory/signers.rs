@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::memory::key_stock::is_true;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord};
 use crate::tables::transaction::Transaction;
 use crate::types::condition::Scalar;
 use crate::types::ids::{LedgerTime, ProposalNo};
@@ -57,10 +56,10 @@ impl Signers {
 
     /// Reads everything except the unfinished signatures.
     pub(crate) fn read_settings(archive: &dyn Archive) -> Result<Self, ArchiveError> {
-        let setting = SettingRecord::<Scalar>::read(archive, SIGNERS_PARAMETER.as_bytes())?;
+        let setting = SettingRecord::<Scalar>::read(archive, SIGNERS_PARAMETER)?;
         Ok(Self {
             parameter: setting.map(|setting| is_true(&setting.value)),
-            state: SignersStateRecord::read(archive, &[])?.unwrap_or_default(),
+            state: SignersStateRecord::read(archive, ())?.unwrap_or_default(),
             unfinished: BTreeMap::new(),
         })
     }
@@ -70,7 +69,7 @@ impl Signers {
     }
 
     pub(crate) fn put_state(&self, tx: &mut Transaction<'_>) {
-        tx.put(Vec::new(), &self.state);
+        tx.put((), &self.state);
     }
 
     /// Has the seats make the signing key, unless they have one.
@@ -82,12 +81,12 @@ impl Signers {
 
     pub(crate) fn put_signing(&mut self, tx: &mut Transaction<'_>, signing: &SigningRecord) {
         self.unfinished.insert(signing.id, signing.started_at);
-        tx.put(key::signature(signing.id), signing);
+        tx.put(signing.id, signing);
     }
 
     pub(crate) fn end_signing(&mut self, tx: &mut Transaction<'_>, id: SignatureId) {
         if self.unfinished.remove(&id).is_some() {
-            tx.delete(Table::Signings, key::signature(id));
+            tx.remove::<SigningRecord>(id);
         }
     }
 

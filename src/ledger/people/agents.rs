@@ -18,7 +18,7 @@ use crate::refusals::refusal::Refusal;
 use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord, SettingRecord, Stake, key};
+use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord, SettingRecord, Stake};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::{Role, Standing};
@@ -123,7 +123,7 @@ impl Ledger {
     /// Returns the record of an agent that was not removed.
     pub(crate) fn agent_record(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<AgentRecord, CommandError> {
         self.present_agent(id)?;
-        let record = tx.read::<AgentRecord>(&key::agent(id))?;
+        let record = tx.read::<AgentRecord>(id)?;
         let record = record.ok_or_else(|| ArchiveError { reason: format!("{id} is registered and has no record") });
         Ok(record?)
     }
@@ -131,9 +131,9 @@ impl Ledger {
     /// Stores the changed record of an agent.
     pub(crate) fn store_agent(&mut self, tx: &mut Transaction<'_>, record: &AgentRecord) {
         let summary = AgentSummary::from(record);
-        tx.put(key::agent(&record.id), record);
+        tx.put(&record.id, record);
         if self.core.level.supports_large_electorates() {
-            tx.keep(key::agent(&record.id), &summary);
+            tx.keep(&record.id, &summary);
         }
         self.agents.keep(summary);
     }
@@ -313,7 +313,7 @@ impl Ledger {
         id: &AgentId,
         standing: Standing,
     ) -> Result<Option<Standing>, ArchiveError> {
-        let record = tx.read::<AgentRecord>(&key::agent(id))?;
+        let record = tx.read::<AgentRecord>(id)?;
         let present = record.filter(|agent| !agent.standing.is_final());
         let Some(mut record) = present else {
             return Ok(None);
@@ -373,7 +373,7 @@ impl Ledger {
             retired_at: tx.time,
             is_ended: false,
         };
-        tx.put(key::kid(&old), &retired);
+        tx.put(&old, &retired);
         let receipt = AgentReceipt { id: id.clone(), kid: record.kid, attested: record.is_attested() };
         self.store_agent(tx, &record);
         Ok(Receipt::Agents(vec![Ok(receipt)]))
@@ -406,7 +406,7 @@ impl Ledger {
             return Err(Refusal::StaleReport { last: last.measured_at }.into());
         }
         let before = record.report.as_ref().map(|_| record.metrics_power);
-        let weights = tx.read::<SettingRecord<ReportWeights>>(REPORT_WEIGHTS_FIELD.as_bytes())?;
+        let weights = tx.read::<SettingRecord<ReportWeights>>(REPORT_WEIGHTS_FIELD)?;
         record.metrics_power = power_after(before, &report, &weights.map(|it| it.value).unwrap_or_default());
         record.report = Some(report);
         self.store_agent(tx, &record);

@@ -16,7 +16,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, Record, RetiredKeyRecord, TimedKey, key};
+use crate::tables::record::{AgentRecord, Record, RetiredKeyRecord, TimedKey};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, LedgerTime};
 use crate::types::level::Level;
@@ -48,7 +48,7 @@ impl Operation for RefuseKey {
         let Self { agent: id, kid } = self;
         let refused = Reason::RefuseKey(id.clone());
         Self::admit(ledger, tx, caller, PermissionSubject::Agent(&id), refused)?;
-        let mut record = tx.read::<AgentRecord>(&key::agent(&id))?.ok_or_else(|| Refusal::unknown_agent(&id))?;
+        let mut record = tx.read::<AgentRecord>(&id)?.ok_or_else(|| Refusal::unknown_agent(&id))?;
         let now = tx.time;
         let given = record.given_keys.iter_mut().find(|given| given.kid == kid && given.at > now);
         let given = given.ok_or_else(|| Refusal::invalid("kid", Reason::NotGiven))?;
@@ -103,7 +103,7 @@ impl Ledger {
             return Ok(());
         }
         for id in AgentRecord::with_key_changes(tx.archive)? {
-            let Some(mut record) = tx.read::<AgentRecord>(&key::agent(&id))? else {
+            let Some(mut record) = tx.read::<AgentRecord>(&id)? else {
                 continue;
             };
             let (given, taken) = (record.given_keys.clone(), record.taken_keys.clone());
@@ -141,12 +141,12 @@ pub fn refusing_key(
     kid: &Kid,
     now: LedgerTime,
 ) -> Result<Result<PublicKey, Refusal>, ArchiveError> {
-    let Some(record) = AgentRecord::read(archive, &key::agent(id))? else {
+    let Some(record) = AgentRecord::read(archive, id)? else {
         return Ok(Err(Refusal::unknown_agent(id)));
     };
     let mut taken = record.taken_keys.iter();
     let key = if taken.any(|taken| taken.kid == *kid && now < taken.at) {
-        RetiredKeyRecord::read(archive, &key::kid(kid))?.map(|retired| retired.key)
+        RetiredKeyRecord::read(archive, kid)?.map(|retired| retired.key)
     } else {
         let present = record.bound_key(kid).filter(|_| record.can_decide_with(kid, now));
         present.map(|present| present.key)

@@ -230,7 +230,7 @@ impl Ledger {
     }
 
     fn store_deciders(&mut self, tx: &mut Transaction<'_>, record: DecidersRecord) {
-        tx.put(Vec::new(), &record);
+        tx.put((), &record);
         self.deciders = record;
     }
 
@@ -378,7 +378,7 @@ impl Ledger {
                 self.spaces.space_of(id).is_some() || (is_restricted && is_decider)
             }
             // The effect that reverts a decision is never a rollback, so the recursion ends.
-            Some(Effect::Rollback(of)) => match tx.read::<UndoRecord>(&key::proposal(*of))? {
+            Some(Effect::Rollback(of)) => match tx.read::<UndoRecord>(*of)? {
                 Some(undo) if !matches!(undo.effect, Effect::Rollback(_)) => {
                     self.reaches_beyond(tx, Some(&undo.effect))?
                 }

@@ -20,7 +20,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{Record as _, key};
+use crate::tables::record::Record as _;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::DelegationScope;
@@ -176,10 +176,9 @@ impl Ledger {
                 continue;
             };
             // There can be very many, and nothing else in this entry changes them.
-            let row_key = key::delegation(delegator.no, scope);
-            if let Some(record) = DelegationRecord::read(tx.archive, &row_key)? {
+            if let Some(record) = DelegationRecord::read(tx.archive, (delegator.no, scope))? {
                 let until = Some(tx.time);
-                tx.put(row_key, &DelegationRecord { until, ..record });
+                tx.put((delegator.no, scope), &DelegationRecord { until, ..record });
             }
         }
         Ok(())

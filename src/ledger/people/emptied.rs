@@ -13,7 +13,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{Record as _, SpaceDeletion, key};
+use crate::tables::record::{Record as _, SpaceDeletion};
 use crate::tables::space_index;
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
@@ -49,7 +49,7 @@ impl Operation for RemoveSpace {
         let mut agents = ledger.agents.from(id.first_agent());
         let has_agents = agents.next().is_some_and(|agent| agent.id.space().as_ref() == Some(&id));
         // The order to delete the space would belong to `default` afterwards.
-        if tx.read::<SpaceDeletion>(&key::of_space(Some(&id)))?.is_some() {
+        if tx.read::<SpaceDeletion>(Some(&id))?.is_some() {
             return Err(Refusal::violation("space", DeletionFault::Closed.into()).into());
         }
         if has_agents || has_proposals(tx, &id)? {

@@ -19,7 +19,7 @@ use crate::authority::signed::STATEMENT_BYTES_MAX;
 use crate::memory::state::Ledger;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::{AgentKey, AgentRecord, Record, key};
+use crate::tables::record::{AgentKey, AgentRecord, AgentSummary, OrderSeqRecord, Record, key, record};
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::AgentId;
@@ -46,10 +46,7 @@ enum KeyStatements {
     Together { payload: Vec<u8>, registrar: Kid, attested: Vec<u8>, proved: Vec<u8> },
 }
 
-impl Record for GuestKeyRecord {
-    const TABLE: Table = Table::GuestKeys;
-    const NAME: &'static str = "key of a guest";
-}
+record!(GuestKeyRecord in GuestKeys, "key of a guest", key::kid(kid: &'a Kid));
 
 impl KeyStatements {
     fn new(key: &AgentKey) -> Self {
@@ -138,19 +135,19 @@ impl Ledger {
     }
 
     fn delete_guest(&mut self, tx: &mut Transaction<'_>, id: &AgentId) -> Result<(), ArchiveError> {
-        let Some(record) = tx.read::<AgentRecord>(&key::agent(id))? else {
+        let Some(record) = tx.read::<AgentRecord>(id)? else {
             return Ok(());
         };
         let has_voted = has_voted(tx.archive, id)? || self.spaces.is_deleted(id.space().as_ref());
         for kid in record.kids() {
             if let Some(bound) = record.bound_key(&kid).filter(|_| has_voted) {
                 let key_record = GuestKeyRecord::new(id.clone(), &bound);
-                tx.put(key::kid(&kid), &key_record);
+                tx.put(&kid, &key_record);
             }
-            tx.delete(Table::OrderSeqs, key::kid(&kid));
+            tx.remove::<OrderSeqRecord>(&kid);
         }
-        tx.delete(Table::Agents, key::agent(id));
-        tx.delete(Table::AgentSummaries, key::agent(id));
+        tx.remove::<AgentRecord>(id);
+        tx.remove::<AgentSummary>(id);
         self.delegations.end_all(tx, record.no, id);
         self.conduct.delete(tx, record.no);
         self.agents.delete(id);
@@ -169,7 +166,7 @@ impl Ledger {
     /// Fails if a deleted guest has voted with this key.
     pub(crate) fn check_key_of_guests(&self, tx: &Transaction<'_>, jwk: &Jwk) -> Result<(), CommandError> {
         let kid = jwk.public_key().kid();
-        match tx.read::<GuestKeyRecord>(&key::kid(&kid))? {
+        match tx.read::<GuestKeyRecord>(&kid)? {
             Some(GuestKeyRecord { agent, .. }) => Err(Refusal::KeyInUse { kid, agent }.into()),
             None => Ok(()),
         }

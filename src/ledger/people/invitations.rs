@@ -22,7 +22,6 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::key;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::types::event::EventKind;
 use crate::types::ids::{AgentId, LedgerTime};
@@ -97,7 +96,7 @@ impl Operation for RecordInvitations {
         Self::admit(ledger, tx, caller, about, Reason::ChangeInvitations)?;
         let records = self.invitations.iter().map(|signed| self.record_with(ledger, tx, signed));
         for record in records.collect::<Result<Vec<_>, _>>()? {
-            tx.put(key::agent(&record.agent), &record);
+            tx.put(&record.agent, &record);
             if let Some(by) = self.asked_by.clone().filter(|_| self.adds_keys) {
                 let agent = record.agent;
                 ledger.add_event(tx, EventKind::KeyRequested { agent, by });
@@ -193,7 +192,7 @@ impl Operation for RevokeInvitation {
             }
         };
         record.open().ok_or(InvitationFault::NotOpen)?.end = Some((end, tx.time));
-        tx.put(key::agent(id), &record);
+        tx.put(id, &record);
         Ok(Receipt::Done)
     }
 }
@@ -238,7 +237,7 @@ impl Operation for UseInvitation {
         }
         ledger.check_asker(tx, &record, &invitation)?;
         self.admit_key(ledger, tx, caller, &invitation)?;
-        tx.put(key::agent(&id), &record);
+        tx.put(&id, &record);
         Ok(Receipt::Done)
     }
 }
@@ -283,6 +282,6 @@ impl Ledger {
             invitations: Vec::new(),
             had_special_rights_at: None,
         };
-        Ok(tx.read(&key::agent(id))?.unwrap_or_else(empty))
+        Ok(tx.read(id)?.unwrap_or_else(empty))
     }
 }

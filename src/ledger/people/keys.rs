@@ -11,7 +11,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentKey, AgentRecord, RetiredKeyRecord, key};
+use crate::tables::record::{AgentKey, AgentRecord, RetiredKeyRecord};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::AgentId;
 use crate::types::level::Level;
@@ -109,7 +109,7 @@ impl Operation for EndKey {
             retired_at: tx.time,
             is_ended: ledger.core.level.ignores_lapsed_approvals(),
         };
-        tx.put(key::kid(&kid), &retired);
+        tx.put(&kid, &retired);
         ledger.store_agent(tx, &record);
         Ok(Receipt::Done)
     }

@@ -10,7 +10,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{Record, TokenGrant, TokenHolder, TokenRecord, key};
+use crate::tables::record::{Record, TokenGrant, TokenHolder, TokenRecord};
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::TokenNo;
 use crate::types::kinds::Role;
@@ -72,7 +72,7 @@ impl Ledger {
         let no = TokenNo(self.core.tokens.saturating_add(1));
         self.core.tokens = no.0;
         let record = TokenRecord { grant, secret, issued_at: tx.time, revoked_at: None };
-        tx.put(key::token(no), &record);
+        tx.put(no, &record);
         Ok(Receipt::Token(no))
     }
 
@@ -83,12 +83,12 @@ impl Ledger {
         principal: &Principal,
         token: TokenNo,
     ) -> CommandResult {
-        let record = TokenRecord::read(tx.archive, &key::token(token))?;
+        let record = TokenRecord::read(tx.archive, token)?;
         let about = record.as_ref().map_or(PermissionSubject::Nothing, |record| record.grant.about());
         self.require(tx, principal, &REVOKE, about, Reason::EndTokens)?;
         let mut record = record.ok_or(Refusal::UnknownToken { token })?;
         record.revoked_at = record.revoked_at.or(Some(tx.time));
-        tx.put(key::token(token), &record);
+        tx.put(token, &record);
         Ok(Receipt::Done)
     }
 }

@@ -85,7 +85,7 @@ fn add_agent(archive: &dyn Archive, agent: &AgentId, ranges: &mut Vec<RowRange>)
     ranges.push(RowRange::under(Table::MinutesTexts, &key::voter(agent)));
     for row_key in rows_after(archive, Table::VotesByVoter, &key::voter(agent), &[], usize::MAX)? {
         let vote = vote_of(&row_key);
-        if BallotRecord::read(archive, &key::vote(vote))?.is_some_and(|it| it.justification.is_some()) {
+        if BallotRecord::read(archive, vote)?.is_some_and(|it| it.justification.is_some()) {
             ranges.extend([Table::Ballots, Table::Texts].map(|table| RowRange::under(table, &key::vote(vote))));
             ranges.push(RowRange::under(Table::Answers, &key::proposal(vote.proposal)));
         }
@@ -103,7 +103,7 @@ fn add_agent(archive: &dyn Archive, agent: &AgentId, ranges: &mut Vec<RowRange>)
 
 fn add_old_ballots(archive: &dyn Archive, old: &OldBallots, ranges: &mut Vec<RowRange>) -> Result<(), ArchiveError> {
     for row_key in old.closings(archive, old.first, usize::MAX)? {
-        let Some(ClosingRecord { proposal, .. }) = ClosingRecord::read(archive, &row_key)? else {
+        let Some(ClosingRecord { proposal, .. }) = ClosingRecord::read_row(archive, &row_key)? else {
             continue;
         };
         if let Some(deleted) = deleted_ballots(archive, proposal)? {

@@ -154,16 +154,16 @@ pub use tree::{consistency_proof, inclusion_proof, tree_root};
 
 /// Returns the counters, the ledger time and the level.
 pub fn core(archive: &dyn Archive) -> Result<CoreRecord, ArchiveError> {
-    Ok(CoreRecord::read(archive, &[])?.unwrap_or_default())
+    Ok(CoreRecord::read(archive, ())?.unwrap_or_default())
 }
 
 pub fn agent(archive: &dyn Archive, id: &AgentId) -> Result<Option<AgentRecord>, ArchiveError> {
-    AgentRecord::read(archive, &key::agent(id))
+    AgentRecord::read(archive, id)
 }
 
 /// Returns an agent's scores and habits; the default values if it never voted.
 pub fn conduct(archive: &dyn Archive, agent: AgentNo) -> Result<ConductRecord, ArchiveError> {
-    Ok(ConductRecord::read(archive, &key::agent_no(agent))?.unwrap_or_default())
+    Ok(ConductRecord::read(archive, agent)?.unwrap_or_default())
 }
 
 /// Lists agents, sorted by id. The list begins after `after`.
@@ -180,7 +180,7 @@ pub fn agents(
 }
 
 pub fn token(archive: &dyn Archive, no: TokenNo) -> Result<Option<TokenRecord>, ArchiveError> {
-    TokenRecord::read(archive, &key::token(no))
+    TokenRecord::read(archive, no)
 }
 
 /// Lists tokens, sorted by number. The list begins after `after`.
@@ -249,11 +249,11 @@ impl ProposalView {
 }
 
 pub fn proposal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<ProposalView>, ArchiveError> {
-    ProposalRecord::read(archive, &key::proposal(no))?.map(|record| with_tally(archive, record)).transpose()
+    ProposalRecord::read(archive, no)?.map(|record| with_tally(archive, record)).transpose()
 }
 
 fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalView, ArchiveError> {
-    let tally = Tally::read(archive, &key::proposal(record.no))?.unwrap_or_default();
+    let tally = Tally::read(archive, record.no)?.unwrap_or_default();
     let policy = match &record.frozen {
         Some(frozen) => frozen.policy.clone(),
         None => {
@@ -262,11 +262,11 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
             policies.chosen(space.as_ref(), record.category).clone()
         }
     };
-    let schedule = ScheduleRecord::read(archive, &key::proposal(record.no))?;
+    let schedule = ScheduleRecord::read(archive, record.no)?;
     let is_hidden = HiddenRounds::of(archive, record.no)?.is_some();
     // Once voting has opened, the settings matter here only for a series.
     let settings = if record.frozen.is_none() || schedule.is_some() {
-        <ProposalSettings as Record>::read(archive, &key::proposal(record.no))?
+        <ProposalSettings as Record>::read(archive, record.no)?
     } else {
         None
     };
@@ -282,11 +282,7 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
     };
     Ok(ProposalView {
         lacking_support: lacking_support(archive, &record)?,
-        truth: if record.is_verified || record.is_second {
-            TruthRecord::read(archive, &key::proposal(record.no))?
-        } else {
-            None
-        },
+        truth: if record.is_verified || record.is_second { TruthRecord::read(archive, record.no)? } else { None },
         deleted_ballots,
         record,
         tally,
@@ -442,13 +438,13 @@ fn active_proposals(
 ) -> Result<Page<ProposalRecord, ProposalNo>, ArchiveError> {
     let rows = Rows::before(Table::Open, before.map(key::proposal));
     let Page { mut items, next } = rows.page(archive, limit, |row_key, _| {
-        let record = ProposalRecord::read(archive, row_key)?;
+        let record = ProposalRecord::read_row(archive, row_key)?;
         let record = filter.keep(archive, record)?;
         Ok((ProposalNo(last_number(row_key, "proposal")?), record))
     })?;
     for no in waiting_secret_votes(archive)? {
         if before.is_none_or(|before| no < before) && next.is_none_or(|next| next < no) {
-            let record = ProposalRecord::read(archive, &key::proposal(no))?;
+            let record = ProposalRecord::read(archive, no)?;
             items.extend(filter.keep(archive, record)?);
         }
     }
@@ -462,7 +458,7 @@ fn active_proposals(
 }
 
 pub fn ballot(archive: &dyn Archive, vote: VoteId) -> Result<Option<BallotRecord>, ArchiveError> {
-    BallotRecord::read(archive, &key::vote(vote))
+    BallotRecord::read(archive, vote)
 }
 
 /// Lists the ballots on a proposal in the order of their acceptance. The list begins after `after`.
@@ -536,7 +532,7 @@ pub fn reason(archive: &dyn Archive, vote: VoteId, ballot: &BallotRecord) -> Res
 
 /// Returns an order to erase texts.
 pub fn erasure(archive: &dyn Archive, no: ErasureNo) -> Result<Option<ErasureRecord>, ArchiveError> {
-    ErasureRecord::read(archive, &key::number(no.0))
+    ErasureRecord::read(archive, no)
 }
 
 /// Lists orders to erase texts, newest first. The list begins before `before`. With `agent`, it has only the orders
@@ -568,12 +564,7 @@ pub fn cleaned_nodes(archive: &dyn Archive) -> Result<Vec<(u64, CleanedNodeRecor
 
 /// Lists the rules that erase texts automatically.
 pub fn retention_rules(archive: &dyn Archive) -> Result<Vec<RetentionRecord>, ArchiveError> {
-    let mut rules = Vec::new();
-    RetentionRecord::each(archive, &[], None, |_, rule| {
-        rules.push(rule);
-        Ok(())
-    })?;
-    Ok(rules)
+    RetentionRecord::all(archive)
 }
 
 /// Lists closings, newest first. The list begins before `before`.
@@ -590,12 +581,12 @@ pub fn closings(
 }
 
 pub fn closing(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<ClosingRecord>, ArchiveError> {
-    ClosingRecord::read(archive, &key::number(ordinal.0))
+    ClosingRecord::read(archive, ordinal)
 }
 
 /// Returns a closed round.
 pub fn round(archive: &dyn Archive, no: ProposalNo, round: u32) -> Result<Option<RoundRecord>, ArchiveError> {
-    RoundRecord::read(archive, &key::round(no, round))
+    RoundRecord::read(archive, (no, round))
 }
 
 /// Lists the closed rounds of a proposal, sorted by number. The list begins after `after`.
@@ -615,7 +606,7 @@ pub fn rounds(
 
 /// Returns the evidence that affects the present or last round of a proposal, sorted by agent.
 pub fn round_evidence(archive: &dyn Archive, no: ProposalNo) -> Result<Vec<(AgentId, EvidenceRecord)>, ArchiveError> {
-    match ProposalRecord::read(archive, &key::proposal(no))? {
+    match ProposalRecord::read(archive, no)? {
         Some(record) => Transaction::reading(archive).round_evidence(no, record.round),
         None => Ok(Vec::new()),
     }

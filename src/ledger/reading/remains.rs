@@ -49,7 +49,7 @@ impl ErasureRecord {
                 remains.has_overrides = is_done && has_overrides(archive, self)?;
             }
             ErasureSubject::Agent(_, Some(no)) | ErasureSubject::Proposal(no) => {
-                if let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? {
+                if let Some(record) = ProposalRecord::read(archive, no)? {
                     remains.add(archive, self, &record)?;
                 }
             }
@@ -115,7 +115,7 @@ fn waits_for(archive: &dyn Archive, order: &ErasureRecord, record: &ProposalReco
     let Some(agent) = order.subject.agent() else {
         return Ok(true);
     };
-    let appeal = AppealRecord::read(archive, &key::proposal(record.no))?;
+    let appeal = AppealRecord::read(archive, record.no)?;
     Ok(without_appeals(appeal, Some(agent), order.at).is_some() || has_reason(archive, agent, record.no, order.at)?)
 }
 
@@ -123,7 +123,7 @@ fn waits_for(archive: &dyn Archive, order: &ErasureRecord, record: &ProposalReco
 fn has_reason(archive: &dyn Archive, agent: &AgentId, no: ProposalNo, until: LedgerTime) -> Result<bool, ArchiveError> {
     let votes = key::voter_proposal(agent, no);
     for row_key in rows_after(archive, Table::VotesByVoter, &votes, &[], ROWS_SCANNED_MAX)? {
-        let ballot = BallotRecord::read(archive, &key::vote(vote_of(&row_key)))?;
+        let ballot = BallotRecord::read(archive, vote_of(&row_key))?;
         if ballot.is_some_and(|ballot| ballot.time <= until && ballot.justification.is_some()) {
             return Ok(true);
         }

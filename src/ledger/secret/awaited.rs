@@ -8,7 +8,7 @@ use super::tasks::joint_keys;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
-    CoreRecord, EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record, key,
+    CoreRecord, EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record,
 };
 use crate::tables::statement;
 use crate::types::ids::ProposalNo;
@@ -20,7 +20,7 @@ pub(crate) fn awaits_message(
     genesis: &Genesis,
     message: &JointKeyMessage,
 ) -> Result<bool, ArchiveError> {
-    let Some(joint_key) = JointKeyRecord::read(archive, &key::number(message.key))? else {
+    let Some(joint_key) = JointKeyRecord::read(archive, message.key)? else {
         return Ok(false);
     };
     let is_wanted = match message.step {
@@ -30,7 +30,7 @@ pub(crate) fn awaits_message(
         }
     };
     let now = joint_key.since;
-    let rules = (genesis.trust(), CoreRecord::read(archive, &[])?.unwrap_or_default().level);
+    let rules = (genesis.trust(), CoreRecord::read(archive, ())?.unwrap_or_default().level);
     Ok(is_wanted
         && joint_key.is_signed(archive, rules, message, &Signatures::default())?
         && joint_key.clone().take(message.clone(), now).is_ok())
@@ -42,15 +42,15 @@ pub(crate) fn awaits_decryption(
     no: ProposalNo,
     partial: &PartialDecryption,
 ) -> Result<bool, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let record = ProposalRecord::read(archive, no)?;
     let mut keys = joint_keys(archive)?.into_iter();
     let joint_key = keys.find(|it| it.stage == KeyStage::Used(no));
     let Some((sealed, joint_key)) = record.and_then(|it| it.sealed_by()).zip(joint_key) else {
         return Ok(false);
     };
-    let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
+    let collected = PartialDecryptionsRecord::read(archive, sealed)?;
     let context = statement::certified_digest(archive, sealed)?;
-    let sum = EncryptedSum::read(archive, &key::proposal(no))?;
+    let sum = EncryptedSum::read(archive, no)?;
     let Some(((shares, context), sum)) = joint_key.record.as_ref().zip(context).zip(sum) else {
         return Ok(false);
     };

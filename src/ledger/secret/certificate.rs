@@ -7,8 +7,8 @@ use aegis_crypto::secret::KeyRecord;
 use aegis_crypto::{Committee, Digest, Signatures};
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::Record;
-use crate::tables::table::Table;
+use crate::tables::record::{key, record};
+use crate::types::ids::ProposalNo;
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 
 /// The joint key of a secret round, confirmed by a quorum of the committee.
@@ -81,7 +81,4 @@ impl KeyCertificate {
     }
 }
 
-impl Record for KeyCertificate {
-    const TABLE: Table = Table::KeyCertificates;
-    const NAME: &'static str = "certificate of a joint key";
-}
+record!(KeyCertificate in KeyCertificates, "certificate of a joint key", key::round(no: ProposalNo, round: u32));

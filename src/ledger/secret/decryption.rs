@@ -9,7 +9,7 @@ use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ClosingRecord, ProposalRecord, RoundRecord, Tally, key};
+use crate::tables::record::{ClosingRecord, ProposalRecord, RoundRecord, Tally};
 use crate::tables::record::{EncryptedSum, PartialDecryptionsRecord};
 use crate::tables::statement;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
@@ -61,14 +61,13 @@ impl Ledger {
             return Err(Refusal::IllegalTransition { proposal: no, status, action: Reason::Decrypted }.into());
         };
         let context = statement::certified_digest(tx.archive, sealed)?.ok_or_else(|| missing(no, "certificate"))?;
-        let sum = tx.read::<EncryptedSum>(&key::proposal(no))?;
+        let sum = tx.read::<EncryptedSum>(no)?;
         let EncryptedSum(sums) = sum.ok_or_else(|| missing(no, "sum of its ballots"))?;
         if let Err(fault) = partial.verify(&joint_key, &sums, &context) {
             let reason = Reason::FalsePartialDecryption(fault.seat);
             return Err(Refusal::invalid("partial_decryption", reason).into());
         }
-        let row_key = key::number(sealed.0);
-        let collected = tx.read::<PartialDecryptionsRecord>(&row_key)?;
+        let collected = tx.read::<PartialDecryptionsRecord>(sealed)?;
         // Partial decryptions with earlier shares cannot be combined with this one.
         let collected = collected.filter(|collected| collected.shares == joint_key);
         let mut collected =
@@ -77,9 +76,9 @@ impl Ledger {
             return Ok(Receipt::Done);
         }
         collected.partial_decryptions.push(partial);
-        tx.put(row_key, &collected);
+        tx.put(sealed, &collected);
         if collected.is_complete() {
-            let closing = tx.read::<ClosingRecord>(&key::number(sealed.0))?;
+            let closing = tx.read::<ClosingRecord>(sealed)?;
             let closing = closing.ok_or_else(|| missing(no, "record of its closing"))?;
             // All ballots and partial decryptions were verified, so the sums are at most the number of ballots.
             let votes = decrypt(&collected, &sums, &closing.tally).ok_or_else(|| missing(no, "possible result"))?;
@@ -142,12 +141,11 @@ impl Ledger {
             ..closing
         };
         self.release_key(tx, Some(frozen));
-        let round_key = key::round(record.no, record.round);
-        if let Some(round) = tx.read::<RoundRecord>(&round_key)? {
+        if let Some(round) = tx.read::<RoundRecord>((record.no, record.round))? {
             let closing = Ordinal(self.core.closings).next();
-            tx.put(round_key, &RoundRecord { closing, ..round });
+            tx.put((record.no, record.round), &RoundRecord { closing, ..round });
         }
-        tx.put(key::proposal(record.no), &counted.tally);
+        tx.put(record.no, &counted.tally);
         self.record_closing(tx, record, closing, counted)
     }
 }

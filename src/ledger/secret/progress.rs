@@ -59,14 +59,14 @@ pub fn secret_progress(
     genesis: &Genesis,
     no: ProposalNo,
 ) -> Result<Option<SecretProgress>, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let record = ProposalRecord::read(archive, no)?;
     let Some(record) = record.filter(ProposalRecord::is_undecided_secret_vote) else {
         return Ok(None);
     };
     let mut keys = joint_keys(archive)?.into_iter();
     let Some(joint_key) = keys.find(|it| it.stage == KeyStage::Used(no)) else {
-        let queue = KeyQueueRecord::read(archive, &[])?.unwrap_or_default();
-        let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
+        let queue = KeyQueueRecord::read(archive, ())?.unwrap_or_default();
+        let core = CoreRecord::read(archive, ())?.unwrap_or_default();
         let incarnation = (!queue.is_suspended).then_some(core.incarnation);
         return Ok(Some(SecretProgress {
             stage: SecretStage::Void,
@@ -89,7 +89,7 @@ pub fn secret_votes(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveErr
 /// Returns the secret votes without a result that are not open: they wait for their decryption, or for a key with which
 /// they are repeated. A round that was cancelled to be repeated is among them once that is certified.
 pub(crate) fn waiting_secret_votes(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
-    let queue = KeyQueueRecord::read(archive, &[])?.unwrap_or_default();
+    let queue = KeyQueueRecord::read(archive, ())?.unwrap_or_default();
     let mut waiting: Vec<_> = queue.waiting.iter().map(|round| round.proposal).collect();
     for no in secret_votes(archive)? {
         if archive.get(Table::Open, &key::proposal(no))?.is_none() {
@@ -104,7 +104,7 @@ pub fn oldest_sealed_round(archive: &dyn Archive, genesis: &Genesis) -> Result<O
     let mut sealed = Vec::new();
     for joint_key in joint_keys(archive)? {
         if let Some(no) = joint_key.used_by()
-            && let Some(record) = ProposalRecord::read(archive, &key::proposal(no))?
+            && let Some(record) = ProposalRecord::read(archive, no)?
             && let SecretStage::Sealed(round) = stage(archive, genesis, &record, &joint_key)?
         {
             sealed.push(round);
@@ -129,7 +129,7 @@ fn stage(
         let without_share = names(&|seat| !joint_key.confirmations.contains_key(&seat));
         return Ok(SecretStage::Open { without_share });
     };
-    let collected = PartialDecryptionsRecord::read(archive, &key::number(closed.ordinal.0))?;
+    let collected = PartialDecryptionsRecord::read(archive, closed.ordinal)?;
     let waits_for = names(&|seat| joint_key.awaits_decryption_by(seat, collected.as_ref()));
     let since = closed.at;
     Ok(SecretStage::Sealed(SealedRound { since, waits_for }))
@@ -142,13 +142,12 @@ fn repeat_cause(
     round: u32,
     incarnation: Option<u64>,
 ) -> Result<Option<RepeatCause>, ArchiveError> {
-    let row_key = key::round(no, round);
-    let Some(closed) = RoundRecord::read(archive, &row_key)? else {
+    let Some(closed) = RoundRecord::read(archive, (no, round))? else {
         return Ok(None);
     };
-    let certificate = KeyCertificate::read(archive, &row_key)?;
+    let certificate = KeyCertificate::read(archive, (no, round))?;
     let is_restored = certificate.map(|it| it.id.incarnation) != incarnation;
-    let closing = ClosingRecord::read(archive, &key::number(closed.closing.0))?;
+    let closing = ClosingRecord::read(archive, closed.closing)?;
     let outcome = closing.map(|closing| closing.outcome);
     Ok(outcome.map(|outcome| match outcome {
         Outcome::Contested => RepeatCause::Omission,

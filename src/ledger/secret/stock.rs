@@ -8,7 +8,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, WaitingRound, key};
+use crate::tables::record::{EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, WaitingRound};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{Ordinal, ProposalNo, SeatName};
 use crate::types::kinds::{Outcome, RoundCause};
@@ -48,9 +48,9 @@ impl Ledger {
             record: record.expect("a joint key that is ready has a record"),
             confirmations: joint_key.confirmations.clone(),
         };
-        tx.put(key::round(no, round), &certificate);
+        tx.put((no, round), &certificate);
         let sum = EncryptedSum(Ciphertexts::zero(form.options.len()));
-        tx.put(key::proposal(no), &sum);
+        tx.put(no, &sum);
         self.key_stock.put(tx, joint_key);
     }
 
@@ -93,7 +93,7 @@ impl Ledger {
     /// Stores a proposal that is voted on again. A secret vote may have the status `voting` already.
     pub(crate) fn keep_voting(&mut self, tx: &mut Transaction<'_>, record: &mut ProposalRecord) {
         if record.status == Status::Voting {
-            tx.put(key::proposal(record.no), record);
+            tx.put(record.no, record);
         } else {
             self.move_to(tx, record, Status::Voting);
         }
@@ -106,7 +106,7 @@ impl Ledger {
         }
         let round = self.key_stock.queue.waiting.remove(0);
         self.key_stock.put_queue(tx);
-        match tx.read::<ProposalRecord>(&key::proposal(round.proposal))? {
+        match tx.read::<ProposalRecord>(round.proposal)? {
             Some(record) => self.begin_round(tx, record, round.closing, round.cause),
             None => Ok(()),
         }
@@ -156,7 +156,7 @@ impl Ledger {
             if self.agenda.voting(no).is_some() {
                 self.close(tx, no, Outcome::Cancelled)?;
             }
-            let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+            let record = tx.read::<ProposalRecord>(no)?;
             let mut record =
                 record.ok_or_else(|| ArchiveError { reason: format!("{no} has a joint key and no record") })?;
             match record.sealed_by() {
@@ -167,7 +167,7 @@ impl Ledger {
                 None => {
                     self.release_key(tx, record.frozen.as_ref());
                     record.next_at = Some(tx.time);
-                    tx.put(key::proposal(no), &record);
+                    tx.put(no, &record);
                 }
             }
         }

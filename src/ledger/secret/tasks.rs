@@ -10,7 +10,7 @@ use crate::secret::counting::SealedSum;
 use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::epochs;
 use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::{CoreRecord, ProposalRecord, Record, key};
+use crate::tables::record::{CoreRecord, ProposalRecord, Record};
 use crate::tables::record::{JointKeyRecord, KeyStage, PartialDecryptionsRecord};
 use crate::tables::table::Table;
 use crate::types::ids::ProposalNo;
@@ -83,12 +83,7 @@ impl DealtShares {
 
 /// Returns the joint keys whose secrets the seats still need. They should delete all others.
 pub fn joint_keys(archive: &dyn Archive) -> Result<Vec<JointKeyRecord>, ArchiveError> {
-    let mut keys = Vec::new();
-    JointKeyRecord::each(archive, &[], None, |_, key| {
-        keys.push(key);
-        Ok(())
-    })?;
-    Ok(keys)
+    JointKeyRecord::all(archive)
 }
 
 /// Returns what the seat with this key should do next, at most one task for each joint key. Decryptions come first,
@@ -102,7 +97,7 @@ pub fn seat_tasks(
     let mut keys = joint_keys(archive)?;
     keys.sort_by_key(|key| !key.is_used());
     let mut tasks = Vec::new();
-    let (trust, level) = (genesis.trust(), CoreRecord::read(archive, &[])?.unwrap_or_default().level);
+    let (trust, level) = (genesis.trust(), CoreRecord::read(archive, ())?.unwrap_or_default().level);
     for joint_key in &keys {
         let is_dealing = joint_key.stage == KeyStage::Dealing;
         let acting = joint_key.acting_keys(archive, (trust, level), is_dealing)?;
@@ -174,7 +169,7 @@ fn deal(verifier: &KeyVerifier<'_>) -> Result<SeatAction, ArchiveError> {
     let Some(previous) = &verifier.joint_key.previous else {
         return Ok(SeatAction::Deal { setup });
     };
-    let held = JointKeyRecord::read(verifier.archive, &key::number(previous.id.number))?;
+    let held = JointKeyRecord::read(verifier.archive, previous.id.number)?;
     // The new seats must descend from the committee that the seat's own secret is bound to.
     let new = &verifier.joint_key.id;
     let held = held.filter(|held| held.id.committee == new.committee);
@@ -192,11 +187,11 @@ fn decryption(
     seat: SeatNo,
 ) -> Result<Option<SeatAction>, ArchiveError> {
     let (archive, joint_key) = (verifier.archive, verifier.joint_key);
-    let record = ProposalRecord::read(archive, &key::proposal(proposal))?;
+    let record = ProposalRecord::read(archive, proposal)?;
     let Some((sealed, record)) = record.and_then(|it| Some((it.sealed_by()?, it))) else {
         return Ok(None);
     };
-    let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
+    let collected = PartialDecryptionsRecord::read(archive, sealed)?;
     if !joint_key.awaits_decryption_by(seat, collected.as_ref()) {
         return Ok(None);
     }

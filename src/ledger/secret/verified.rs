@@ -150,7 +150,7 @@ impl KeyVerifier<'_> {
             tree.push_leaf(record.jws.as_bytes());
             self.require(sum.add(&ciphertexts).ok(), "ballot")?;
             if let Some(replaced) = counted.insert(voter, row_key.to_vec()) {
-                let replaced = BallotRecord::read(self.archive, &replaced)?;
+                let replaced = BallotRecord::read_row(self.archive, &replaced)?;
                 let (_, ciphertexts) = parse(&self.require(replaced, "ballot")?)?;
                 self.require(sum.remove(&ciphertexts).ok(), "ballot")?;
             }

@@ -91,7 +91,7 @@ impl ContributionReader<'_> {
 
     fn step(&self, step: &SigningStep, signature: &SeatSignature) -> Result<Option<ContributionEffect>, CommandError> {
         let (turn, seat) = (step.turn, step.turn.seat);
-        let signing = SigningRecord::read(self.archive, &key::signature(turn.signature))?;
+        let signing = SigningRecord::read(self.archive, turn.signature)?;
         let Some(mut signing) = signing.filter(|it| it.started == turn.started) else {
             return Ok(None);
         };
@@ -179,7 +179,7 @@ impl ContributionReader<'_> {
         id: SignatureId,
         signature: &OwnerSignature,
     ) -> Result<Option<ContributionEffect>, CommandError> {
-        let Some(mut signing) = SigningRecord::read(self.archive, &key::signature(id))? else {
+        let Some(mut signing) = SigningRecord::read(self.archive, id)? else {
             return Ok(None);
         };
         let signable = Signable::recorded(self.archive, id, signing.closing)?;
@@ -259,12 +259,12 @@ impl Ledger {
         }
         .effect_of(message)?;
         if let Some(signer) = &effect.signer {
-            tx.put(key::signer(signer.space.as_ref(), &signer.name), signer);
+            tx.put((signer.space.as_ref(), &signer.name), signer);
         }
         if let Some((kid, evidence)) = &effect.evidence
-            && tx.read::<InvalidShareRecord>(&key::kid(kid))?.is_none()
+            && tx.read::<InvalidShareRecord>(kid)?.is_none()
         {
-            tx.put(key::kid(kid), evidence);
+            tx.put(kid, evidence);
         }
         match (effect.signing, effect.signature) {
             (None, _) => {}
@@ -272,7 +272,7 @@ impl Ledger {
             (Some(signing), Some(signature)) => {
                 self.signers.end_signing(tx, signing.id);
                 let record = SignatureRecord { closing: signing.closing, signed_at: tx.time, signature };
-                tx.put(key::signature(signing.id), &record);
+                tx.put(signing.id, &record);
                 let (proposal, signer) = (signing.id.proposal, signing.signer_name);
                 self.add_event(tx, EventKind::SignatureMade { proposal, signer });
             }

@@ -35,7 +35,7 @@ pub fn signer(
     space: Option<&SpaceId>,
     name: &Name,
 ) -> Result<Option<SignerRecord>, ArchiveError> {
-    let record = SignerRecord::read(archive, &key::signer(space, name))?;
+    let record = SignerRecord::read(archive, (space, name))?;
     Ok(record.filter(|record| !record.is_ended))
 }
 
@@ -97,7 +97,7 @@ impl SignerDecision {
         let checked = subject.check(&document, definition.as_ref())?;
 
         let terms = certified_terms(archive, &statement)?;
-        let closing = ClosingRecord::read(archive, &key::number(statement.ordinal.0))?;
+        let closing = ClosingRecord::read(archive, statement.ordinal)?;
         let (view, closing) = (Transaction::reading(archive), closing.ok_or_else(mismatch)?);
         let result = view.full_result(statement.ordinal, &closing, terms.as_ref())?;
         let voters = result.voters().ok().filter(|_| result.digest() == statement.result);
@@ -164,8 +164,8 @@ fn certified_terms(archive: &dyn Archive, statement: &Statement) -> Result<Optio
     let (no, Some(voting)) = (statement.proposal, &statement.voting) else {
         return Ok(None);
     };
-    let frozen = ProposalRecord::read(archive, &key::proposal(no))?.and_then(|it| it.frozen);
-    let round = RoundRecord::read(archive, &key::round(no, statement.round))?;
+    let frozen = ProposalRecord::read(archive, no)?.and_then(|it| it.frozen);
+    let round = RoundRecord::read(archive, (no, statement.round))?;
     let terms = frozen.zip(round).map(|(frozen, round)| FrozenTerms {
         opened_at: round.opened_at,
         deadline: round.deadline,

@@ -20,9 +20,8 @@ use crate::refusals::signer::SignerFault;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    ProposalRecord, SignatureRecord, SignerRecord, SignerUse, SigningProgress, SigningRecord, SigningSessions, key,
+    ProposalRecord, SignatureRecord, SignerRecord, SignerUse, SigningProgress, SigningRecord, SigningSessions,
 };
-use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{Name, Ordinal, ProposalNo};
 use crate::types::level::Level;
@@ -106,15 +105,15 @@ fn defined_signer(tx: &Transaction<'_>, decision: &SignerDecision) -> Result<Sig
 /// Returns the signer that a proposal has created or changed, unless it has ended. The seats verify the proposal's document
 /// before each signature, so it cannot be erased.
 pub(crate) fn signer_defined_by(tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Name>, ArchiveError> {
-    let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+    let record = tx.read::<ProposalRecord>(no)?;
     if !record.is_some_and(|it| it.signer_use == Some(SignerUse::Define) && it.executed_at.is_some()) {
         return Ok(None);
     }
-    let settings = tx.read::<ProposalSettings>(&key::proposal(no))?;
+    let settings = tx.read::<ProposalSettings>(no)?;
     let Some(named) = settings.and_then(|settings| settings.signer) else {
         return Ok(None);
     };
-    let signer = tx.read::<SignerRecord>(&key::signer(tx.space_of(no)?.as_ref(), &named.name))?;
+    let signer = tx.read::<SignerRecord>((tx.space_of(no)?.as_ref(), &named.name))?;
     let signer = signer.filter(|signer| !signer.is_ended && signer.created_by <= no);
     Ok(signer.map(|signer| signer.name))
 }
@@ -149,7 +148,7 @@ impl Ledger {
             SignerEffect::Begin(signing) => self.begin_signing(tx, &signing),
             SignerEffect::Store(signer) => {
                 self.end_signings_of(tx, signer.id)?;
-                tx.put(key::signer(signer.space.as_ref(), &signer.name), &signer);
+                tx.put((signer.space.as_ref(), &signer.name), &signer);
                 self.signers.state.changes = self.signers.state.changes.saturating_add(1);
                 self.signers.put_state(tx);
             }
@@ -286,13 +285,12 @@ impl Ledger {
 
     /// Returns true if this closing is being signed, or has a signature by the signer's present key.
     fn is_signed_or_signing(&self, tx: &Transaction<'_>, signing: &SigningRecord) -> Result<bool, ArchiveError> {
-        let row_key = key::signature(signing.id);
-        if let Some(unfinished) = tx.read::<SigningRecord>(&row_key)? {
+        if let Some(unfinished) = tx.read::<SigningRecord>(signing.id)? {
             return Ok(unfinished.closing == signing.closing);
         }
         let joint_key = self.signers.state.key.as_ref();
         let present = joint_key.map(|(_, record, _)| record.key().signing_key(&signing.signer));
-        Ok(tx.read::<SignatureRecord>(&row_key)?.is_some_and(|signed| {
+        Ok(tx.read::<SignatureRecord>(signing.id)?.is_some_and(|signed| {
             let joint = signed.signature.joint();
             signed.closing == signing.closing && joint.is_none_or(|(key, _)| Some(*key) == present)
         }))
@@ -302,14 +300,14 @@ impl Ledger {
         if matches!(signing.progress, SigningProgress::Joint(_)) {
             self.signers.want_key(tx);
         }
-        tx.delete(Table::Signatures, key::signature(signing.id));
+        tx.remove::<SignatureRecord>(signing.id);
         self.signers.put_signing(tx, signing);
     }
 
     /// Gives up the unfinished signatures of a signer, since the seats sign only under its newest definition.
     fn end_signings_of(&mut self, tx: &mut Transaction<'_>, signer: Digest) -> Result<(), ArchiveError> {
         for id in self.signers.unfinished.keys().copied().collect::<Vec<_>>() {
-            let signing = tx.read::<SigningRecord>(&key::signature(id))?;
+            let signing = tx.read::<SigningRecord>(id)?;
             if signing.is_some_and(|signing| signing.signer == signer) {
                 self.signers.end_signing(tx, id);
             }

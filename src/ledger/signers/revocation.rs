@@ -63,7 +63,7 @@ impl Operation for RevokeRequest {
 
 /// Returns true if a principal is one of the present people of the signer that a proposal names.
 fn is_among_people(tx: &Transaction<'_>, record: &ProposalRecord, by: &Principal) -> Result<bool, ArchiveError> {
-    let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?;
+    let settings = tx.read::<ProposalSettings>(record.no)?;
     let (Principal::Agent(id), Some(named)) = (by, settings.and_then(|it| it.signer)) else {
         return Ok(false);
     };

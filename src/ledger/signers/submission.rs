@@ -164,7 +164,7 @@ impl Ledger {
         }
         if let Some((slot, definition)) = admitted.slot {
             let record = SlotRecord { proposal, definition };
-            tx.put(slot, &record);
+            tx.put_row(slot, &record);
         }
     }
 
@@ -237,7 +237,7 @@ fn admit_request(
 ) -> Result<Option<(Vec<u8>, ProposalNo)>, CommandError> {
     let format = definition.kind.format(request)?;
     let slot = format.slot().map(|slot| key::slot(&signer.id, &slot));
-    let taken = slot.as_ref().map(|slot| tx.read::<SlotRecord>(slot));
+    let taken = slot.as_ref().map(|slot| tx.read_row::<SlotRecord>(slot));
     let mut slot_taken_by = None;
     if let Some(taken) = taken.transpose()?.flatten() {
         let signature = key::signature(SignatureId::of(taken.proposal));

@@ -147,7 +147,7 @@ pub(crate) fn committee(
 ) -> Result<Option<CommitteeRecord>, ArchiveError> {
     match epoch {
         0 => Ok(trust.committee.clone()),
-        epoch => CommitteeRecord::read(archive, &key::number(epoch)),
+        epoch => CommitteeRecord::read(archive, epoch),
     }
 }
 
@@ -215,7 +215,7 @@ fn first_change(
     ordinal: Ordinal,
 ) -> Result<Option<Ordinal>, ArchiveError> {
     // Changes are rare, and many closings may be uncertified. Usually this check avoids reading them.
-    let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
+    let core = CoreRecord::read(archive, ())?.unwrap_or_default();
     if core.changes_waiting == 0 {
         return Ok(None);
     }

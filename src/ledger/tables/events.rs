@@ -30,7 +30,7 @@ pub(crate) fn first_event_number(
     mut low: u64,
     position: EventPosition,
 ) -> Result<u64, ArchiveError> {
-    let (mut high, mut stride) = (CoreRecord::read(archive, &[])?.unwrap_or_default().events, 1_u64);
+    let (mut high, mut stride) = (CoreRecord::read(archive, ())?.unwrap_or_default().events, 1_u64);
     while low < high {
         let probe = low.midpoint(high).min(low.saturating_add(stride));
         stride = stride.saturating_mul(2);

@@ -13,7 +13,7 @@ use crate::types::level::Level;
 pub(crate) const PART_LEN: usize = 1_000;
 
 /// A record that contains a list, or a part of one.
-pub(crate) trait List: Record {
+pub(crate) trait List: for<'a> Record<Key<'a> = (ProposalNo, u32)> {
     type Item: Clone;
 
     fn of(items: Vec<Self::Item>) -> Self;
@@ -47,7 +47,7 @@ impl List for AnswersRecord {
 impl Transaction<'_> {
     /// Reads a part of a proposal's list. Parts are numbered from 0. Returns `None` after the last one.
     pub(crate) fn part<L: List>(&self, no: ProposalNo, part: u32) -> Result<Option<Vec<L::Item>>, ArchiveError> {
-        let found = self.read::<L>(&key::part(no, part))?;
+        let found = self.read::<L>((no, part))?;
         Ok(found.map(List::into_items))
     }
 
@@ -85,11 +85,11 @@ impl Transaction<'_> {
         let len = if level.supports_large_electorates() { PART_LEN } else { items.len().max(1) };
         let mut next = 0;
         for part in items.chunks(len) {
-            self.put(key::part(no, next), &L::of(part.to_vec()));
+            self.put((no, next), &L::of(part.to_vec()));
             next = next.saturating_add(1);
         }
         if next == 0 {
-            self.put(key::part(no, 0), &L::of(Vec::new()));
+            self.put((no, 0), &L::of(Vec::new()));
             next = 1;
         }
         self.delete_parts::<L>(no, next)

@@ -30,7 +30,9 @@ use serde::{Deserialize, Serialize};
 use crate::refusals::answer::Answer;
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
 use crate::tables::table::Table;
+use crate::types::audit::AuditEntry;
 use crate::types::codec;
+use crate::types::principal::Principal;
 
 pub use agent::{AgentKey, AgentRecord, OrderSeqRecord, Report, RetiredKeyRecord, Stake, TimedKey};
 pub use answers::{Answered, AnswersRecord};
@@ -66,11 +68,32 @@ pub trait Record: Serialize + DeserializeOwned {
     const TABLE: Table;
     /// The record's name in error messages.
     const NAME: &'static str;
+    type Key<'a>;
 
-    /// Reads the record with a key.
+    fn row_key(key: Self::Key<'_>) -> Vec<u8>;
+
     /// Fails if the disk cannot be read or the record cannot be decoded. The node must stop then.
-    fn read(archive: &dyn Archive, key: &[u8]) -> Result<Option<Self>, ArchiveError> {
-        archive.get(Self::TABLE, key)?.map(|bytes| Self::decode(&bytes)).transpose()
+    fn read(archive: &dyn Archive, key: Self::Key<'_>) -> Result<Option<Self>, ArchiveError> {
+        Self::read_row(archive, &Self::row_key(key))
+    }
+
+    /// Like [`Self::read`], with the bytes of a key that a scan or an index has returned.
+    fn read_row(archive: &dyn Archive, row_key: &[u8]) -> Result<Option<Self>, ArchiveError> {
+        archive.get(Self::TABLE, row_key)?.map(|bytes| Self::decode(&bytes)).transpose()
+    }
+
+    /// Reads all records whose keys have a prefix, in the order of the keys.
+    fn with_prefix(archive: &dyn Archive, prefix: &[u8]) -> Result<Vec<Self>, ArchiveError> {
+        let mut records = Vec::new();
+        Self::each(archive, prefix, key::after_prefix(prefix).as_deref(), |_, record| {
+            records.push(record);
+            Ok(())
+        })?;
+        Ok(records)
+    }
+
+    fn all(archive: &dyn Archive) -> Result<Vec<Self>, ArchiveError> {
+        Self::with_prefix(archive, &[])
     }
 
     /// Calls `take` for every record whose key is in `[from, to)`, in the order of the keys.
@@ -110,20 +133,39 @@ pub trait Record: Serialize + DeserializeOwned {
     }
 
     /// Returns the change that stores the record with a key.
-    fn put(&self, key: Vec<u8>) -> Change {
-        Change { table: Self::TABLE, key, value: Some(self.encode()) }
+    fn put(&self, key: Self::Key<'_>) -> Change {
+        self.put_row(Self::row_key(key))
+    }
+
+    fn put_row(&self, row_key: Vec<u8>) -> Change {
+        Change { table: Self::TABLE, key: row_key, value: Some(self.encode()) }
     }
 }
 
-impl Record for CommitteeRecord {
-    const TABLE: Table = Table::Committees;
-    const NAME: &'static str = "committee record";
-}
+/// Declares a record's table, its name in errors, and the function that makes its key from the parts of [`Record::Key`].
+/// A record with an encoding of its own has the form without the type inside its `impl Record`.
+macro_rules! record {
+    (in $table:ident, $name:literal, $($make:ident)::+($($part:ident: $type:ty),*)) => {
+        const TABLE: $crate::tables::table::Table = $crate::tables::table::Table::$table;
+        const NAME: &'static str = $name;
+        #[allow(unused_parens, reason = "a key can have one part")]
+        type Key<'a> = ($($type),*);
 
-impl Record for FoundingRecord {
-    const TABLE: Table = Table::Foundings;
-    const NAME: &'static str = "founding record";
+        #[allow(unused_parens, reason = "a key can have one part")]
+        fn row_key(($($part),*): Self::Key<'_>) -> Vec<u8> {
+            $($make)::+($($part),*)
+        }
+    };
+    ($record:ident $(<$of:ty>)? in $($declaration:tt)+) => {
+        impl $crate::tables::record::Record for $record $(<$of>)? {
+            record!(in $($declaration)+);
+        }
+    };
 }
+pub(crate) use record;
+
+record!(CommitteeRecord in Committees, "committee record", key::number(epoch: u64));
+record!(FoundingRecord in Foundings, "founding record", key::number(epoch: u64));
 
 /// The answer to a request with an idempotency key. Repeated requests get the same answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -134,8 +176,7 @@ pub struct RequestRecord {
 }
 
 impl Record for RequestRecord {
-    const TABLE: Table = Table::Requests;
-    const NAME: &'static str = "request record";
+    record!(in Requests, "request record", key::request(principal: &'a Principal, name: &'a str));
 
     fn encode(&self) -> Vec<u8> {
         self.answer.encode_behind(self.body)
@@ -147,7 +188,4 @@ impl Record for RequestRecord {
     }
 }
 
-impl Record for crate::types::audit::AuditEntry {
-    const TABLE: Table = Table::Audit;
-    const NAME: &'static str = "audit entry";
-}
+record!(AuditEntry in Audit, "audit entry", key::number(seq: u64));

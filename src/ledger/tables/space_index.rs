@@ -9,7 +9,7 @@ use std::ops::ControlFlow;
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
-use crate::tables::record::{Record, key};
+use crate::tables::record::{Record, key, record};
 use crate::tables::table::Table;
 use crate::types::ids::SpaceId;
 
@@ -45,13 +45,10 @@ pub(crate) enum IndexProgress {
     Complete,
 }
 
-impl Record for IndexProgress {
-    const TABLE: Table = Table::IndexProgress;
-    const NAME: &'static str = "progress of the index";
-}
+record!(IndexProgress in IndexProgress, "progress of the index", key::only());
 
 pub(crate) fn is_complete(archive: &dyn Archive) -> Result<bool, ArchiveError> {
-    Ok(IndexProgress::read(archive, &[])? == Some(IndexProgress::Complete))
+    Ok(IndexProgress::read(archive, ())? == Some(IndexProgress::Complete))
 }
 
 /// Returns the key under which the index has a row. `None` stands for `default`.

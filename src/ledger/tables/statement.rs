@@ -271,19 +271,19 @@ pub(crate) fn statement(
     trust: &TrustRoot,
     ordinal: Ordinal,
 ) -> Result<Option<Statement>, ArchiveError> {
-    let Some(closing) = ClosingRecord::read(archive, &key::number(ordinal.0))? else {
+    let Some(closing) = ClosingRecord::read(archive, ordinal)? else {
         return Ok(None);
     };
     if let Some(certified) = certified(archive, ordinal)? {
         return Ok(Some(certified));
     }
     let missing = |what: &str| ArchiveError { reason: format!("closing {ordinal} has no {what}") };
-    let Some(proposal) = ProposalRecord::read(archive, &key::proposal(closing.proposal))? else {
+    let Some(proposal) = ProposalRecord::read(archive, closing.proposal)? else {
         // A closing from before the first committee has no certificate, and its space may be deleted.
         let is_early = ordinal < epochs::certified_from(archive, trust)?;
         return if is_early { Ok(None) } else { Err(missing("proposal")) };
     };
-    let audit = AuditEntry::read(archive, &key::number(closing.audit_entry))?.ok_or_else(|| missing("audit entry"))?;
+    let audit = AuditEntry::read(archive, closing.audit_entry)?.ok_or_else(|| missing("audit entry"))?;
     let next_committee = match next_committee(archive, trust, ordinal, &closing, &proposal)? {
         CommitteeEffect::None => None,
         CommitteeEffect::Decided(next) => Some(next),
@@ -299,7 +299,7 @@ pub(crate) fn statement(
         cluster: trust.cluster_id,
         evidence: closing.evidence,
         final_after: if closing.outcome == Outcome::Approved { proposal.final_after(closing.at) } else { closing.at },
-        incarnation: CoreRecord::read(archive, &[])?.unwrap_or_default().incarnation,
+        incarnation: CoreRecord::read(archive, ())?.unwrap_or_default().incarnation,
         index: closing.index,
         next_committee,
         next_round: closing.followed.then(|| closing.round.saturating_add(1)),

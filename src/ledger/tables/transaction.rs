@@ -61,10 +61,14 @@ impl<'a> Transaction<'a> {
     }
 
     /// Reads a record. Changes that this log entry has made so far are visible.
-    pub(crate) fn read<R: Record>(&self, key: &[u8]) -> Result<Option<R>, ArchiveError> {
-        match last_change(&self.changes, R::TABLE, key) {
+    pub(crate) fn read<R: Record>(&self, key: R::Key<'_>) -> Result<Option<R>, ArchiveError> {
+        self.read_row(&R::row_key(key))
+    }
+
+    pub(crate) fn read_row<R: Record>(&self, row_key: &[u8]) -> Result<Option<R>, ArchiveError> {
+        match last_change(&self.changes, R::TABLE, row_key) {
             Some(change) => change.value.as_deref().map(R::decode).transpose(),
-            None => R::read(self.archive, key),
+            None => R::read_row(self.archive, row_key),
         }
     }
 
@@ -110,12 +114,20 @@ impl<'a> Transaction<'a> {
         ChangedArchive(self.archive, &self.changes)
     }
 
-    pub(crate) fn put<R: Record>(&mut self, key: Vec<u8>, record: &R) {
+    pub(crate) fn put<R: Record>(&mut self, key: R::Key<'_>, record: &R) {
         self.changes.push(record.put(key));
     }
 
+    pub(crate) fn put_row<R: Record>(&mut self, row_key: Vec<u8>, record: &R) {
+        self.changes.push(record.put_row(row_key));
+    }
+
+    pub(crate) fn remove<R: Record>(&mut self, key: R::Key<'_>) {
+        self.delete(R::TABLE, R::row_key(key));
+    }
+
     /// Stores a record that is not read back while the entry is applied.
-    pub(crate) fn keep<R: Record>(&mut self, key: Vec<u8>, record: &R) {
+    pub(crate) fn keep<R: Record>(&mut self, key: R::Key<'_>, record: &R) {
         self.unread.push(record.put(key));
     }
 
@@ -128,7 +140,7 @@ impl<'a> Transaction<'a> {
     }
 
     pub(crate) fn deleted_ballots(&self, no: ProposalNo) -> Result<Option<DeletedBallots>, ArchiveError> {
-        self.read(&key::proposal(no))
+        self.read(no)
     }
 
     /// Refuses a command that needs the ballots of a decision if they were deleted.

@@ -18,7 +18,7 @@ fn the_largest_electorate_fits_into_its_record() {
         delegate: Some(u32::MAX),
     };
     let record = ElectorateRecord { electors: vec![largest; Level::One.electorate_max()] };
-    let value = record.put(Vec::new()).value.unwrap();
+    let value = record.encode();
     assert!(value.len() <= VALUE_BYTES_MAX / 3 * 2, "{} bytes", value.len());
 }
 

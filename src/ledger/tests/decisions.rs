@@ -32,14 +32,12 @@ fn emergency(action: &str, target: &str) -> Value {
 }
 
 fn parameter(world: &World, name: &str) -> Option<String> {
-    let row_key = key::name(&name.parse().unwrap());
-    let setting = SettingRecord::<Scalar>::read(&world.tables, &row_key).unwrap();
+    let setting = SettingRecord::<Scalar>::read(&world.tables, name).unwrap();
     setting.map(|setting| setting.value.as_json().to_owned())
 }
 
 fn module(world: &World, name: &str) -> Option<bool> {
-    let row_key = key::name(&name.parse().unwrap());
-    let setting = SettingRecord::<bool>::read(&world.tables, &row_key).unwrap();
+    let setting = SettingRecord::<bool>::read(&world.tables, name).unwrap();
     setting.map(|setting| setting.value)
 }
 
@@ -168,7 +166,7 @@ fn each_elector_can_appeal_once_within_the_window() {
     world.refuse(agent(4), decide(no, true), "illegal_transition");
     world.refuse(agent(4), findings(no), "illegal_transition");
 
-    let record = AppealRecord::read(&world.tables, &key::proposal(no)).unwrap().unwrap();
+    let record = AppealRecord::read(&world.tables, no).unwrap().unwrap();
     assert_eq!(record.appellants.len(), 2);
     assert_eq!(record.findings.as_deref(), Some("Nothing new"));
     assert_eq!(record.decision.map(|decision| (decision.revote, decision.by)), Some((false, agent(4))));

@@ -327,7 +327,7 @@ fn an_order_follows_a_suspension_a_longer_rule_and_the_end_of_the_rule() {
 pub fn mark_as_restored(world: &mut World) {
     let mut core = world.ledger.core().clone();
     core.skip_numbers(1, 0);
-    world.tables.write(vec![core.put(Vec::new())]);
+    world.tables.write(vec![core.put(())]);
     world.ledger = Ledger::load(&world.tables, &world.genesis).unwrap();
 }
 

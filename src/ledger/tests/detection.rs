@@ -297,7 +297,7 @@ fn an_agent_is_judged_once_for_a_proposal() {
     for n in [1, 2] {
         world.act(Principal::Administrator, judge(no, n, false)).unwrap();
         world.refuse(Principal::Administrator, judge(no, n, true), "already_judged");
-        let judgement = JudgementRecord::read(&world.tables, &key::judgement(no, &id(n)));
+        let judgement = JudgementRecord::read(&world.tables, (no, &id(n)));
         let expected = JudgementRecord { misbehaved: true, flagged: n == 1 };
         assert_eq!(judgement.unwrap(), Some(expected));
     }

@@ -338,7 +338,7 @@ fn a_recount_refuses_terms_that_differ_from_the_settings_of_the_document() {
     for (alter, expected) in cases {
         let (mut tables, mut record) = (world.tables.clone(), world.view(no).record);
         alter(record.frozen.as_mut().unwrap());
-        tables.write(vec![record.put(key::proposal(no))]);
+        tables.write(vec![record.put(no)]);
         match query::begin_recount(&tables, &world.genesis, no).unwrap() {
             Some(Err(RecountError::Terms { field, .. })) => assert_eq!(field, expected),
             other => panic!("{expected}: {:?}", other.map(Result::err)),

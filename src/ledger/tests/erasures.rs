@@ -96,7 +96,7 @@ fn erasing_one_reason_keeps_the_same_words_of_others() {
     let left = ballot.justification.unwrap();
     assert_eq!(left.digest, Digest::of(&salted));
     assert_eq!((left.chars, left.normal), (0, Digest::ZERO));
-    let answers = AnswersRecord::read(&world.tables, &key::proposal(no)).unwrap();
+    let answers = AnswersRecord::read_row(&world.tables, &key::proposal(no)).unwrap();
     let words = answers.unwrap().answers.into_iter().map(|answer| answer.words.is_some());
     assert_eq!(words.collect::<Vec<_>>(), [true, false, true]);
 }

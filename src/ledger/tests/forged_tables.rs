@@ -10,9 +10,9 @@ use crate::seats::{SeatWorld as _, Seats, seat_key};
 use crate::secret::{vote, world, world_with};
 
 pub fn forge<R: Record>(world: &mut World, row_key: Vec<u8>, alter: impl FnOnce(&mut R)) {
-    let mut record = R::read(&world.tables, &row_key).unwrap().unwrap();
+    let mut record = R::read_row(&world.tables, &row_key).unwrap().unwrap();
     alter(&mut record);
-    world.tables.write(vec![record.put(row_key)]);
+    world.tables.write(vec![record.put_row(row_key)]);
 }
 
 /// Returns what seat 0 finds wrong with the tables.

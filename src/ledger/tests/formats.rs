@@ -204,14 +204,14 @@ fn world_with_many_events() -> Tables {
     let mut tables = Tables::default();
     let total = EVENTS_KEPT + 10;
     let core = CoreRecord { events: total, ..CoreRecord::default() };
-    let mut changes = vec![core.put(Vec::new())];
+    let mut changes = vec![core.put(())];
     for number in 10..total {
         let event = Event {
             position: EventPosition { index: LogIndex(number), ordinal: 0 },
             time: LedgerTime(0),
             kind: EventKind::ProposalUpdated { proposal: ProposalNo(1), status: Status::Voting },
         };
-        changes.push(EventRecord::One(event).put(key::number(number)));
+        changes.push(EventRecord::One(event).put(number));
     }
     tables.write(changes);
     tables

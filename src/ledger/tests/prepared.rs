@@ -136,7 +136,7 @@ fn encrypted_ballots_of_one_entry_give_the_same_sum_as_single_ones() {
     for ballot in &ballots[..3] {
         world.cast_ballot(ballot.clone()).unwrap();
     }
-    let sum = |world: &World| EncryptedSum::read(&world.tables, &key::proposal(no)).unwrap();
+    let sum = |world: &World| EncryptedSum::read(&world.tables, no).unwrap();
     assert_eq!(sum(&together), sum(&world));
 }
 

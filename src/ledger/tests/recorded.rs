@@ -68,7 +68,7 @@ fn play(genesis: &Genesis, log: &Log, lowered_at: Option<usize>) -> (ReplayResul
             let change = applied.changes.iter_mut().rfind(|it| it.table == Table::Core).unwrap();
             let mut core = CoreRecord::decode(change.value.as_ref().unwrap()).unwrap();
             core.level = Level::from_number(core.level.number() - 1).unwrap();
-            *change = core.put(Vec::new());
+            *change = core.put(());
         }
         cases.push(cases_of(&log[cases.len()].1.command, applied));
     };

@@ -203,7 +203,7 @@ fn a_tampered_ballot_is_found_and_named() {
     let vote = VoteId { proposal: no, number: 4 };
     let mut ballot = query::ballot(&world.tables, vote).unwrap().unwrap();
     ballot.jws = forge(&ballot.jws);
-    world.tables.write(vec![ballot.put(key::vote(vote))]);
+    world.tables.write(vec![ballot.put(vote)]);
     let stored = query::recount(&world.tables, &world.genesis, no).unwrap();
     assert_eq!(fault(stored.unwrap().unwrap_err()).0, 4);
 }

@@ -32,7 +32,7 @@ fn kept_by(world: &mut World, principal: &Principal, command: Command) -> Refusa
     let request = RequestKey { key: format!("key-{}", world.index), body: command.digest() };
     let record_key = key::request(principal, &request.key);
     let answer = world.apply(Entry { principal: principal.clone(), request: Some(request), command });
-    let record = RequestRecord::read(&world.tables, &record_key).unwrap();
+    let record = RequestRecord::read_row(&world.tables, &record_key).unwrap();
     let is_stored = *principal != Principal::Voters || world.ledger.core().level < Level::Seven;
     assert_eq!(record.map(|record| record.answer), is_stored.then(|| answer.clone()));
     match answer.outcome {

@@ -38,7 +38,7 @@ fn is_restore(index: u64, entry: &Entry) -> bool {
 pub fn restore(tables: &mut Tables) {
     let mut core = query::core(tables).unwrap();
     core.skip_numbers(1, 0);
-    tables.write(vec![core.put(Vec::new())]);
+    tables.write(vec![core.put(())]);
 }
 
 /// Restores a cluster from a snapshot of this moment, in a way that [`replay`] repeats.

@@ -164,7 +164,7 @@ fn an_agent_is_penalised_once_for_each_round() {
     assert_eq!(world.status(no), Status::NoConsensus);
     let ballots = |n| {
         let agent = query::agent(&world.tables, &id(n)).unwrap().unwrap();
-        let conduct = ConductRecord::read(&world.tables, &key::agent_no(agent.no)).unwrap();
+        let conduct = ConductRecord::read(&world.tables, agent.no).unwrap();
         conduct.unwrap().ballots
     };
     assert_eq!(ballots(1), 1, "one ballot was counted more than once");

@@ -175,7 +175,7 @@ fn forged_documents_and_certificates_yield_no_signature() {
         for (seat, key) in committee.seats.iter_mut().zip(&thieves) {
             seat.public_key = Jwk::from(*key);
         }
-        world.tables.write(vec![committee.put(key::number(1))]);
+        world.tables.write(vec![committee.put(1)]);
     };
     check(&appoint, "unproven committee");
 }

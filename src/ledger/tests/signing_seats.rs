@@ -255,9 +255,9 @@ impl Signing {
         let (world, row_key) = (&mut self.world, key::signature(step.turn.signature));
         let command = Command::Sign(Box::new(step.sign(&seat_key(seat))));
         let is_awaited = query::awaits_contribution(&world.tables, &world.genesis, &command);
-        let before = SigningRecord::read(&world.tables, &row_key).unwrap();
+        let before = SigningRecord::read_row(&world.tables, &row_key).unwrap();
         let outcome = world.run(Principal::System, command);
-        let after = SigningRecord::read(&world.tables, &row_key).unwrap();
+        let after = SigningRecord::read_row(&world.tables, &row_key).unwrap();
         assert_eq!(is_awaited.unwrap(), before != after);
         outcome
     }

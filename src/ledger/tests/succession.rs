@@ -98,6 +98,6 @@ fn only_administrators_accept_tables_and_only_with_a_founding() {
     // Forged tables have the statements, but another committee.
     let mut committee = world.ledger.committee().unwrap().clone();
     committee.seats.reverse();
-    world.tables.write(vec![committee.put(key::number(1))]);
+    world.tables.write(vec![committee.put(1)]);
     assert_eq!(accepted(&world), None);
 }

@@ -142,7 +142,7 @@ impl Ledger {
         let erased = match progress.stage {
             ErasureStage::Reasons => {
                 let vote = vote_of(row_key);
-                let ballot = tx.read::<BallotRecord>(&key::vote(vote))?;
+                let ballot = tx.read::<BallotRecord>(vote)?;
                 // An agent may go on to write reasons after its order.
                 let has_reason = |ballot: &BallotRecord| {
                     (agent.is_none() || ballot.time <= order.at) && ballot.justification.is_some()
@@ -162,12 +162,12 @@ impl Ledger {
             }
             ErasureStage::Appeals => {
                 let no = proposal_of(row_key);
-                match without_appeals(tx.read(&key::proposal(no))?, agent, order.at) {
+                match without_appeals(tx.read(no)?, agent, order.at) {
                     None => 0,
                     Some((appeal, texts)) => {
                         is_complete = progress.is_repeated || self.is_decided(tx, no)?;
                         if is_complete {
-                            tx.put(key::proposal(no), &appeal);
+                            tx.put(no, &appeal);
                         }
                         if is_complete { texts } else { 0 }
                     }
@@ -242,7 +242,7 @@ impl Ledger {
             Some(agent) => forget_words(tx, vote.proposal, agent)?,
             None => forget_words_of_guest(tx, vote)?,
         }
-        tx.put(key::vote(vote), &ballot);
+        tx.put(vote, &ballot);
         Ok(())
     }
 
@@ -250,11 +250,11 @@ impl Ledger {
     fn erase_rulings(&self, tx: &mut Transaction<'_>, record: &ProposalRecord) -> Result<(), ArchiveError> {
         let mut closings: Vec<_> = record.closed.iter().map(|closed| closed.ordinal).collect();
         for round in 1..=record.round {
-            let round = tx.read::<RoundRecord>(&key::round(record.no, round))?;
+            let round = tx.read::<RoundRecord>((record.no, round))?;
             closings.extend(round.map(|round| round.closing));
         }
         for closing in closings {
-            if tx.read::<RulingRecord>(&key::number(closing.0))?.is_some() {
+            if tx.read::<RulingRecord>(closing)?.is_some() {
                 tx.delete(RulingRecord::TABLE, key::number(closing.0));
             }
         }
@@ -405,13 +405,13 @@ pub(crate) fn without_appeals(
 }
 
 fn erase_report(tx: &mut Transaction<'_>, no: ProposalNo, agent: Option<&AgentId>) -> Result<u64, ArchiveError> {
-    let report = tx.read::<EffectivenessRecord>(&key::proposal(no))?;
+    let report = tx.read::<EffectivenessRecord>(no)?;
     let report = report.filter(|report| is_by(&report.by, agent) && report.report != ERASED);
     let Some(mut report) = report else {
         return Ok(0);
     };
     ERASED.clone_into(&mut report.report);
-    tx.put(key::proposal(no), &report);
+    tx.put(no, &report);
     Ok(1)
 }
 
@@ -435,7 +435,7 @@ fn forget_words(tx: &mut Transaction<'_>, no: ProposalNo, agent: AgentNo) -> Res
     let mut own = answers.iter_mut().filter(|answer| answer.agent == agent);
     if let Some(answer @ Answered { words: Some(_), .. }) = own.next() {
         answer.words = None;
-        tx.put(key::part(no, found), &AnswersRecord { answers });
+        tx.put((no, found), &AnswersRecord { answers });
     }
     Ok(())
 }
@@ -449,7 +449,7 @@ fn forget_words_of_guest(tx: &mut Transaction<'_>, vote: VoteId) -> Result<(), A
         let mut own = answers.iter_mut();
         if let Some(answer) = own.find(|answer| answer.number == vote.number) {
             answer.words = None;
-            tx.put(key::part(vote.proposal, part), &AnswersRecord { answers });
+            tx.put((vote.proposal, part), &AnswersRecord { answers });
             return Ok(());
         }
     }

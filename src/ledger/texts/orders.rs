@@ -282,7 +282,7 @@ impl Ledger {
         no: ErasureNo,
     ) -> Result<(ErasureRecord, Option<SpaceId>), CommandError> {
         let unknown = || Refusal::invalid("erasure", Reason::NoSuchErasure(no));
-        let order = tx.read::<ErasureRecord>(&key::number(no.0))?.ok_or_else(unknown)?;
+        let order = tx.read::<ErasureRecord>(no)?.ok_or_else(unknown)?;
         let space = self.space_of_erasure(tx, &order.subject)?;
         if let Principal::Agent(id) = by
             && self.spaces.space_of(id).map(|own| &own.id) != space.as_ref()

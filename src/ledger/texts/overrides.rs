@@ -34,7 +34,7 @@ pub(super) fn has_override_to_erase(
     row_keys: &[Vec<u8>],
 ) -> Result<bool, ArchiveError> {
     for row_key in row_keys {
-        let record = tx.read::<OverrideRecord>(row_key)?;
+        let record = tx.read_row::<OverrideRecord>(row_key)?;
         if record.is_some_and(|record| order.has_to_erase(&record)) {
             return Ok(true);
         }
@@ -48,7 +48,7 @@ pub(super) fn erase_override_event(
     order: &ErasureRecord,
     row_key: &[u8],
 ) -> Result<bool, ArchiveError> {
-    let Some(EventRecord::One(mut event)) = tx.read(row_key)? else {
+    let Some(EventRecord::One(mut event)) = tx.read_row(row_key)? else {
         return Ok(false);
     };
     let EventKind::ApprovalOverridden { agent, reason, .. } = &mut event.kind else {
@@ -58,7 +58,7 @@ pub(super) fn erase_override_event(
         return Ok(false);
     }
     ERASED.clone_into(reason);
-    tx.put(row_key.to_vec(), &EventRecord::One(event));
+    tx.put_row(row_key.to_vec(), &EventRecord::One(event));
     Ok(true)
 }
 
@@ -68,11 +68,11 @@ pub(super) fn erase_override(
     order: &ErasureRecord,
     row_key: &[u8],
 ) -> Result<u64, ArchiveError> {
-    let record = tx.read::<OverrideRecord>(row_key)?;
+    let record = tx.read_row::<OverrideRecord>(row_key)?;
     let Some(record) = record.filter(|record| order.has_to_erase(record)) else {
         return Ok(0);
     };
     let erased = OverrideRecord { reason: ERASED.to_owned(), statement: ERASED.to_owned(), document: None, ..record };
-    tx.put(row_key.to_vec(), &erased);
+    tx.put_row(row_key.to_vec(), &erased);
     Ok(1)
 }

@@ -8,7 +8,6 @@ use std::cmp::Reverse;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject};
 use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{ErasureNo, LedgerTime, LogIndex, Ordinal};
 use crate::types::level::Level;
@@ -54,7 +53,7 @@ fn latest(orders: &[(ErasureNo, ErasureRecord)], last_closing: u64) -> Vec<(Eras
 
 /// Returns the snapshot's state of an order. Its number may belong to another order in the snapshot.
 fn known(tx: &Transaction<'_>, no: ErasureNo, order: &ErasureRecord) -> Result<Option<ErasureRecord>, ArchiveError> {
-    let known = tx.read::<ErasureRecord>(&key::number(no.0))?;
+    let known = tx.read::<ErasureRecord>(no)?;
     Ok(known.filter(|known| known.subject == order.subject))
 }
 
@@ -159,7 +158,7 @@ impl Ledger {
         no: ErasureNo,
         order: ErasureRecord,
     ) -> Result<(), ArchiveError> {
-        match tx.read::<ErasureRecord>(&key::number(no.0))? {
+        match tx.read::<ErasureRecord>(no)? {
             Some(other) if other.subject != order.subject => drop(self.erasures.add(tx, order)),
             _ => self.erasures.keep(tx, no, order),
         }

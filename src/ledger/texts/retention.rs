@@ -10,7 +10,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{ClosedVoting, ClosingRecord, ProposalRecord, key};
+use crate::tables::record::{ClosedVoting, ClosingRecord, ProposalRecord};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::texts::erasing::is_document_erased;
 use crate::texts::orders::ERASURE_DELAY_S;
@@ -107,7 +107,7 @@ impl Ledger {
             return Ok(());
         };
         for _ in 0..CLOSINGS_PER_ENTRY {
-            let closing = tx.read::<ClosingRecord>(&key::number(rule.next.0))?;
+            let closing = tx.read::<ClosingRecord>(rule.next)?;
             // A later closing has a later time.
             let Some(closing) = closing else {
                 rule.next_at = kept_until(&rule, tx.time).max(tx.time.plus_s(DAY_S));
@@ -132,7 +132,7 @@ impl Ledger {
         closing: &ClosingRecord,
     ) -> Result<(), ArchiveError> {
         let no = closing.proposal;
-        let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+        let record = tx.read::<ProposalRecord>(no)?;
         let Some(record) = record.filter(|record| record.category == rule.category) else {
             return Ok(());
         };

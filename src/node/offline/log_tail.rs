@@ -1,7 +1,7 @@
 //! Applies the entries that a stopped node has in its log, but not in its tables. They may have been acknowledged.
 
 use aegis_ledger::{
-    Archive, AuditEntry, Command, Entry, Genesis, Ledger, LedgerTime, Level, LogIndex, Record as _, key, query,
+    Archive, AuditEntry, Command, Entry, Genesis, Ledger, LedgerTime, Level, LogIndex, Record as _, query,
 };
 use aegis_raft::{CommittedEntry, Overlay, PendingChanges, ReplayedLog, replay_log};
 use aegis_storage::{Applied, StoreView};
@@ -62,7 +62,7 @@ impl<'v> LogTail<'v> {
         let (tables, mut writes) = (self.tables(), OtherWrites::default());
         let core = query::core(&tables)?;
         for number in query::core(self.view)?.audit_entries..core.audit_entries {
-            AuditEntry::read(&tables, &key::number(number))?.iter().for_each(|entry| writes.add(entry));
+            AuditEntry::read(&tables, number)?.iter().for_each(|entry| writes.add(entry));
         }
         Ok(LogEnd {
             index: self.reached.applied.index,

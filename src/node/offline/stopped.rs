@@ -73,8 +73,8 @@ pub(crate) fn count_missing_writes(dir: &Path, genesis: &Genesis, tables: &dyn A
         ensure!(reached >= last_index, "entry {} of its log cannot be applied", reached + 1);
         let (own, mut count) = (tail.tables(), 0);
         for key in (0..query::core(&own)?.audit_entries).rev().map(key::number) {
-            match AuditEntry::read(&own, &key)? {
-                Some(entry) if AuditEntry::read(tables, &key)?.is_some_and(|it| it.hash == entry.hash) => break,
+            match AuditEntry::read_row(&own, &key)? {
+                Some(entry) if AuditEntry::read_row(tables, &key)?.is_some_and(|it| it.hash == entry.hash) => break,
                 entry => count += u64::from(entry.as_ref().is_some_and(is_write)),
             }
         }

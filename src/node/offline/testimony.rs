@@ -7,9 +7,7 @@ use std::path::Path;
 use aegis_committee::KeyPrefix;
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::Frontier;
-use aegis_ledger::{
-    AuditEntry, ClosingRecord, CoreRecord, Record as _, Statement, Table, TokenNo, TokenRecord, key, query,
-};
+use aegis_ledger::{AuditEntry, ClosingRecord, CoreRecord, Record as _, Statement, Table, TokenNo, TokenRecord, query};
 use aegis_pbft::QuorumRecord;
 use aegis_storage::{SnapshotReader, StoreView, TablesHasher};
 use anyhow::Result;
@@ -49,8 +47,8 @@ impl SeatTestimony {
         }
         // A seat forgets its records when the tables have the certificate of the next committee.
         if let Some(ordinal) = query::newest_certified(view)?.filter(|_| trusts_tables)
-            && let Some(closing) = ClosingRecord::read(view, &key::number(ordinal.0))?
-            && let Some(entry) = AuditEntry::read(view, &key::number(closing.audit_entry))?
+            && let Some(closing) = ClosingRecord::read(view, ordinal)?
+            && let Some(entry) = AuditEntry::read(view, closing.audit_entry)?
         {
             signed.insert(HistoryMark::Entry { number: entry.seq, hash: entry.hash });
         }

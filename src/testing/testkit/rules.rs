@@ -158,7 +158,7 @@ impl World {
     pub fn scores(&mut self, n: u32) -> (Ppb, Ppb) {
         self.settle();
         let agent = query::agent(&self.tables, &id(n)).unwrap().unwrap();
-        let conduct = ConductRecord::read(&self.tables, &key::agent_no(agent.no)).unwrap();
+        let conduct = ConductRecord::read(&self.tables, agent.no).unwrap();
         conduct.unwrap_or_default().scores(LedgerTime(self.now))
     }
 

@@ -102,7 +102,7 @@ impl Tables {
 /// Decodes a row and returns the change that stores it again.
 fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
     fn of<R: Record>(key: Vec<u8>, value: &[u8]) -> Change {
-        R::decode(value).unwrap().put(key)
+        R::decode(value).unwrap().put_row(key)
     }
     match table {
         Table::Core => of::<CoreRecord>(key, value),

@@ -104,7 +104,7 @@ fn read_draft(
 }
 
 async fn earlier_receipt(service: &Service, proposal: ProposalNo) -> Result<(LogIndex, Receipt), Problem> {
-    let read = |archive: &dyn Archive| ProposalRecord::read(archive, &key::proposal(proposal));
+    let read = |archive: &dyn Archive| ProposalRecord::read(archive, proposal);
     let view = service.view_with(|it| Ok(read(it)?.is_some())).await?;
     let record = read(&*view.archive)?.ok_or_else(|| Refusal::unknown_proposal(proposal))?;
     let receipt =
@@ -153,7 +153,7 @@ impl SubmissionAttempt {
         let owner = Principal::Agent(self.caller.actor.agent.clone());
         for kind in ["jti", "key"] {
             let row_key = key::request(&owner, &format!("{kind}:{}", self.jti));
-            if let Some(record) = RequestRecord::read(&*view.archive, &row_key)? {
+            if let Some(record) = RequestRecord::read_row(&*view.archive, &row_key)? {
                 return Ok(Some(record.answer));
             }
         }

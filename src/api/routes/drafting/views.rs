@@ -9,9 +9,7 @@ use aegis_drafts::{
     self as rules, CommentView, Crdt, DraftId, DraftRefusal, DraftRole, DraftState, DraftText, Splice, SuggestionView,
     TextRange, Version,
 };
-use aegis_ledger::{
-    AgentId, Archive, DEFAULT_SPACE, LedgerTime, ProposalNo, Record as _, SpaceId, SpaceRecord, key, query,
-};
+use aegis_ledger::{AgentId, Archive, DEFAULT_SPACE, LedgerTime, ProposalNo, Record as _, SpaceId, SpaceRecord, query};
 
 use super::access::visible_draft;
 use crate::problem::Problem;
@@ -25,7 +23,7 @@ pub(super) fn space_name(archive: &dyn Archive, space: Option<&SpaceId>) -> Resu
     let Some(space) = space else {
         return Ok(DEFAULT_SPACE.to_owned());
     };
-    let record = SpaceRecord::read(archive, &key::space(space))?;
+    let record = SpaceRecord::read(archive, space)?;
     Ok(record.map_or_else(|| space.to_string(), |record| record.name.to_string()))
 }
 

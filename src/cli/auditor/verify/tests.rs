@@ -351,7 +351,7 @@ fn entry(statement: &Statement, tally: Tally) -> AuditEntry {
 
 /// The audit entry of a closing. It is the third entry of the log.
 fn chained(closing: &ClosingRecord) -> AuditEntry {
-    let record = closing.put(Vec::new()).value.unwrap();
+    let record = closing.encode();
     let mut entry = AuditEntry {
         seq: 2,
         index: closing.index,

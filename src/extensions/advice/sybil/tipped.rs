@@ -6,7 +6,7 @@ use aegis_answers::Text;
 use aegis_answers::sybil::{Influence, TippedDecision, TippedPage};
 use aegis_ledger::query::{self, ClosedVote, HISTORY_BALLOTS_MAX, ProposalFilter};
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Effect, ProposalNo, ProposalRecord, Record as _, Status, UndoRecord, key,
+    AgentId, Archive, ArchiveError, Effect, ProposalNo, ProposalRecord, Record as _, Status, UndoRecord,
 };
 
 use crate::newest::newest_proposals;
@@ -96,7 +96,7 @@ impl<'a> InfluenceFinder<'a> {
         let with = vote.count_without(&BTreeSet::new());
         let without = vote.count_without(agents);
         if !with.has_same_effect(&without) {
-            let undo = UndoRecord::read(self.archive, &key::proposal(record.no))?;
+            let undo = UndoRecord::read(self.archive, record.no)?;
             influence.tipped.push(TippedDecision {
                 proposal_id: Text(record.no),
                 title: record.title.clone(),

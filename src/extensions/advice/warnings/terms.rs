@@ -1,7 +1,7 @@
 //! Finds terms that make a decision easier to get or harder to correct.
 
 use aegis_answers::advice::WarningKind;
-use aegis_ledger::{Archive, ArchiveError, Effect, Policy, ProposalRecord, Record as _, UndoRecord, key, query};
+use aegis_ledger::{Archive, ArchiveError, Effect, Policy, ProposalRecord, Record as _, UndoRecord, query};
 
 use super::list::WarningList;
 use crate::history::{ComparedProposal, SpaceHistory};
@@ -88,7 +88,7 @@ pub(super) fn check_policies(
 ) -> Result<(), ArchiveError> {
     let effect = match &record.effect {
         _ if record.executed_at.is_some() => None,
-        Some(Effect::Rollback(of)) => UndoRecord::read(archive, &key::proposal(*of))?.map(|undo| undo.effect),
+        Some(Effect::Rollback(of)) => UndoRecord::read(archive, *of)?.map(|undo| undo.effect),
         effect => effect.clone(),
     };
     let Some(effect) = effect else {

@@ -80,7 +80,7 @@ impl ProposalWorld {
             let agent = AgentRecord { no: AgentNo(no), id: format!("a{no}").parse().unwrap(), ..agent.clone() };
             agents.keep(AgentSummary::from(&agent));
             if no == 7 {
-                let change = agent.put(key::agent(&agent.id));
+                let change = agent.put(&agent.id);
                 rows.0.insert((change.table, change.key), change.value.unwrap());
             }
         }

@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules::tiers::TierSet;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ProposalRecord, Record, UncertifiedRecord, key};
-use crate::tables::table::Table;
+use crate::tables::record::{ProposalRecord, Record, UncertifiedRecord, key, record};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{LedgerTime, ProposalNo, SpaceId};
 use crate::types::kinds::{Outcome, ProposalType};
@@ -20,10 +19,8 @@ use crate::types::tier::WINDOW_PROPOSALS_MAX;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WindowRecord(Vec<(ProposalNo, u64)>);
 
-impl Record for WindowRecord {
-    const TABLE: Table = Table::TierWindows;
-    const NAME: &'static str = "window of tiers";
-}
+record!(WindowRecord in TierWindows, "window of tiers",
+    key::tier_window(space: Option<&'a SpaceId>, set: &'a TierSet, author: &'a Principal));
 
 /// The amounts of one author that count at present.
 pub(crate) struct Window {
@@ -44,7 +41,7 @@ impl Window {
             return Ok(None);
         };
         let row_key = key::tier_window(space, set, author);
-        let WindowRecord(stored) = tx.read(&row_key)?.unwrap_or_default();
+        let WindowRecord(stored) = tx.read((space, set, author))?.unwrap_or_default();
         let mut amounts = Vec::with_capacity(stored.len());
         for (no, amount) in stored {
             if counts(tx, no, window_s, now)? {
@@ -72,7 +69,7 @@ impl Window {
 
 /// Returns true if a proposal can still be approved, or was approved within the window.
 fn counts(tx: &Transaction<'_>, no: ProposalNo, window_s: u32, now: LedgerTime) -> Result<bool, ArchiveError> {
-    let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+    let record = tx.read::<ProposalRecord>(no)?;
     let record =
         record.ok_or_else(|| ArchiveError { reason: format!("{no} is in a window of tiers and has no record") })?;
     let Some(closed) = &record.closed else {
@@ -85,7 +82,7 @@ fn counts(tx: &Transaction<'_>, no: ProposalNo, window_s: u32, now: LedgerTime) 
         Status::Cancelled => record.next_at.is_some(),
         // The certificate can contest the closing, or begin the next round. An approval has no second round.
         Status::Rejected | Status::NoQuorum | Status::NoConsensus => {
-            let waiting = tx.read::<UncertifiedRecord>(&key::number(closed.ordinal.0))?;
+            let waiting = tx.read::<UncertifiedRecord>(closed.ordinal)?;
             is_recent && waiting.is_some() && record.kind != ProposalType::Approval
         }
         Status::Draft
@@ -111,7 +108,7 @@ impl ChangedWindows {
 
     pub(crate) fn store(self, tx: &mut Transaction<'_>) {
         for window in self.0 {
-            tx.put(window.row_key, &window.record);
+            tx.put_row(window.row_key, &window.record);
         }
     }
 }

@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 
 use super::to_usize;
 use crate::tables::archive::{Archive as _, ArchiveError, Change};
-use crate::tables::record::{Elector, ElectorIndex, NoPower, Record, key};
+use crate::tables::record::{Elector, ElectorIndex, NoPower, Record, key, record};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::codec;
@@ -33,10 +33,7 @@ type Delegates = BTreeMap<u32, ElectorIndex>;
 #[derive(serde::Serialize, serde::Deserialize)]
 struct Uses(u64);
 
-impl Record for Uses {
-    const TABLE: Table = Table::PartUses;
-    const NAME: &'static str = "number of uses";
-}
+record!(Uses in PartUses, "number of uses", SharedElectorate::key(shared: &'a SharedElectorate, column: &'a Digest));
 
 /// The row of a proposal. Its entries have a fixed size, so a search does not have to decode them all.
 pub(super) struct SharedElectorate {
@@ -65,15 +62,14 @@ impl SharedElectorate {
         let space = tx.space_of(no)?;
         let shared = Self { space, row };
         for (digest, added, before) in shared.uses(tx)? {
-            let row_key = shared.key(&digest);
             if before == 0 {
                 tx.changes.push(Change {
                     table: Table::ElectorateParts,
-                    key: row_key.clone(),
+                    key: shared.key(&digest),
                     value: columns.remove(&digest),
                 });
             }
-            tx.put(row_key, &Uses(before.saturating_add(added)));
+            tx.put((&shared, &digest), &Uses(before.saturating_add(added)));
         }
         tx.changes.push(Change { table: Table::SharedElectorates, key: key::proposal(no), value: Some(shared.row) });
         Ok(())
@@ -85,13 +81,12 @@ impl SharedElectorate {
             return Ok(());
         };
         for (digest, removed, before) in shared.uses(tx)? {
-            let row_key = shared.key(&digest);
             match before.saturating_sub(removed) {
                 0 => {
-                    tx.delete(Table::ElectorateParts, row_key.clone());
-                    tx.delete(Table::PartUses, row_key);
+                    tx.delete(Table::ElectorateParts, shared.key(&digest));
+                    tx.remove::<Uses>((&shared, &digest));
                 }
-                left => tx.put(row_key, &Uses(left)),
+                left => tx.put((&shared, &digest), &Uses(left)),
             }
         }
         tx.delete(Table::SharedElectorates, key::proposal(no));
@@ -164,7 +159,7 @@ impl SharedElectorate {
             *count = count.saturating_add(1);
         }
         let with_stored = |(digest, own)| {
-            let stored = tx.read::<Uses>(&self.key(&digest))?;
+            let stored = tx.read::<Uses>((self, &digest))?;
             Ok((digest, own, stored.map_or(0, |Uses(count)| count)))
         };
         own.into_iter().map(with_stored).collect()

@@ -105,7 +105,7 @@ impl Agenda {
 
     /// Stores the changed record of a proposal, and updates the agenda if the proposal is open.
     pub(crate) fn update_record(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) {
-        tx.put(key::proposal(record.no), &record);
+        tx.put(record.no, &record);
         if let Some(open) = self.forget(record.no) {
             self.put(record, open.voting);
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, Record, key};
+use crate::tables::record::{AgentSummary, Record, key, record};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{LedgerTime, Name, SpaceId};
@@ -34,10 +34,8 @@ pub struct ApprovalRuleRecord {
     pub ended_at: Option<LedgerTime>,
 }
 
-impl Record for ApprovalRuleRecord {
-    const TABLE: Table = Table::ApprovalRules;
-    const NAME: &'static str = "rule for approvals";
-}
+record!(ApprovalRuleRecord in ApprovalRules, "rule for approvals",
+    key::approval_rule(space: Option<&'a SpaceId>, rule: &'a Name, version: u32));
 
 impl ApprovalRuleRecord {
     /// Returns true if the rule asks an agent. In a cluster with a committee, only attested agents can vote.
@@ -96,8 +94,7 @@ impl ApprovalRules {
 
     /// Stores a new version of a rule, or the same version with its end.
     pub(crate) fn keep(&mut self, tx: &mut Transaction<'_>, record: ApprovalRuleRecord) {
-        let row_key = key::approval_rule(record.space.as_ref(), &record.rule, record.version);
-        tx.put(row_key, &record);
+        tx.put((record.space.as_ref(), &record.rule, record.version), &record);
         let of_space = self.0.entry(record.space.clone()).or_default();
         of_space.insert(record.rule.clone(), record);
     }

@@ -41,7 +41,7 @@ impl BallotRules {
     }
 
     pub(crate) fn keep(&mut self, tx: &mut Transaction<'_>, retention: BallotRetentionRecord) {
-        tx.put(key::of_space(retention.space.as_ref()), &retention);
+        tx.put(retention.space.as_ref(), &retention);
         self.insert(retention);
     }
 

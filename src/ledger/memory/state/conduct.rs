@@ -17,8 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules::track_record::TrackRecord;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
 use crate::types::codec;
@@ -63,8 +62,7 @@ enum StoredConduct<C, R> {
 }
 
 impl Record for ConductRecord {
-    const TABLE: Table = Table::Conduct;
-    const NAME: &'static str = "conduct record";
+    record!(in Conduct, "conduct record", key::agent_no(agent: AgentNo));
 
     fn encode(&self) -> Vec<u8> {
         let stored =
@@ -272,7 +270,7 @@ impl Conduct {
         };
         if *record != ConductRecord::default() {
             *record = ConductRecord::default();
-            tx.delete(Table::Conduct, key::agent_no(agent));
+            tx.remove::<ConductRecord>(agent);
             self.changed.retain(|changed| *changed != agent);
         }
         // A node that loads the ledger now gets no default records at the end, and the state of all nodes must be
@@ -299,7 +297,7 @@ impl Conduct {
         changed.dedup();
         for agent in changed {
             if let Some(record) = self.record_of(agent) {
-                tx.put(key::agent_no(agent), record);
+                tx.put(agent, record);
             }
         }
     }

@@ -3,8 +3,7 @@
 use aegis_crypto::Kid;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::Record;
-use crate::tables::table::Table;
+use crate::tables::record::{key, record};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, ProposalNo};
 
 /// The deciders, and lists that may replace them.
@@ -21,10 +20,7 @@ pub struct DecidersRecord {
     pub next: Option<NextDeciders>,
 }
 
-impl Record for DecidersRecord {
-    const TABLE: Table = Table::Deciders;
-    const NAME: &'static str = "record of the deciders";
-}
+record!(DecidersRecord in Deciders, "record of the deciders", key::only());
 
 /// A list of deciders, with the signatures or the decision that it is based on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -9,8 +9,7 @@ use crate::memory::poll::HOPS_MAX;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::tables::transaction::Transaction;
 use crate::types::codec;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
@@ -40,8 +39,7 @@ enum StoredDelegation<D> {
 }
 
 impl Record for DelegationRecord {
-    const TABLE: Table = Table::Delegations;
-    const NAME: &'static str = "delegation";
+    record!(in Delegations, "delegation", key::delegation(agent: AgentNo, scope: DelegationScope));
 
     fn encode(&self) -> Vec<u8> {
         let stored = match self.until {
@@ -118,14 +116,14 @@ impl Delegations {
             }
             return Err(refusal);
         }
-        tx.put(key::delegation(no, *scope), delegation);
+        tx.put((no, *scope), delegation);
         Ok(())
     }
 
     /// Ends an agent's delegation for a scope, if there is one.
     pub(crate) fn end(&mut self, tx: &mut Transaction<'_>, no: AgentNo, from: &AgentId, scope: DelegationScope) {
         self.unset(from, scope);
-        tx.delete(Table::Delegations, key::delegation(no, scope));
+        tx.remove::<DelegationRecord>((no, scope));
     }
 
     /// Deletes all delegations that an agent has given.

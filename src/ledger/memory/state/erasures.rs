@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ballot_rules::BallotRules;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, SpaceDeletion, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, SpaceDeletion, key, record};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Ordinal, ProposalNo, SpaceId};
 use crate::types::kinds::{Category, ErasureGround};
@@ -147,10 +146,7 @@ impl ErasureRecord {
     }
 }
 
-impl Record for ErasureRecord {
-    const TABLE: Table = Table::Erasures;
-    const NAME: &'static str = "order to erase texts";
-}
+record!(ErasureRecord in Erasures, "order to erase texts", key::erasure(no: ErasureNo));
 
 /// A rule that erases the texts of a space's proposals some time after the decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -168,10 +164,8 @@ pub struct RetentionRecord {
     pub next_at: LedgerTime,
 }
 
-impl Record for RetentionRecord {
-    const TABLE: Table = Table::Retention;
-    const NAME: &'static str = "retention rule";
-}
+record!(RetentionRecord in Retention, "retention rule",
+    key::retention(space: Option<&'a SpaceId>, category: Category));
 
 /// How far the reasons of ballots from before level 4 were moved to the table of texts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -182,10 +176,7 @@ pub(crate) enum MovedReasons {
     Deleted(Vec<u8>),
 }
 
-impl Record for MovedReasons {
-    const TABLE: Table = Table::MovedReasons;
-    const NAME: &'static str = "position in the table of reasons";
-}
+record!(MovedReasons in MovedReasons, "position in the table of reasons", key::only());
 
 /// A node's report that its files contain no text that was erased up to a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -194,10 +185,7 @@ pub struct CleanedNodeRecord {
     pub at: LedgerTime,
 }
 
-impl Record for CleanedNodeRecord {
-    const TABLE: Table = Table::CleanedNodes;
-    const NAME: &'static str = "report of a cleaned node";
-}
+record!(CleanedNodeRecord in CleanedNodes, "report of a cleaned node", key::number(node: u64));
 
 /// The open orders, the rules, and the progress of moving reasons.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -217,7 +205,7 @@ pub(crate) struct Erasures {
 impl Erasures {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut all = Self {
-            moved: MovedReasons::read(archive, &[])?,
+            moved: MovedReasons::read(archive, ())?,
             ballot_rules: BallotRules::read(archive)?,
             ..Self::default()
         };
@@ -292,13 +280,12 @@ impl Erasures {
 
     /// Stores a changed order.
     pub(crate) fn keep(&mut self, tx: &mut Transaction<'_>, no: ErasureNo, order: ErasureRecord) {
-        tx.put(key::number(no.0), &order);
+        tx.put(no, &order);
         if let ErasureSubject::Space(space) = &order.subject {
-            let row_key = key::of_space(Some(space));
             if !matches!(order.state, ErasureState::Withdrawn(_)) {
-                tx.put(row_key, &SpaceDeletion(no));
+                tx.put(Some(space), &SpaceDeletion(no));
             } else if self.open_for(&order.subject) == Some(no) {
-                tx.delete(Table::SpaceDeletions, row_key);
+                tx.remove::<SpaceDeletion>(Some(space));
             }
         }
         self.count(&order);
@@ -330,21 +317,21 @@ impl Erasures {
     }
 
     pub(crate) fn keep_rule(&mut self, tx: &mut Transaction<'_>, rule: RetentionRecord) {
-        tx.put(key::retention(rule.space.as_ref(), rule.category), &rule);
+        tx.put((rule.space.as_ref(), rule.category), &rule);
         drop(self.rules.insert((rule.space.clone(), rule.category), rule));
     }
 
     /// Deletes a rule. Returns false if there is none.
     pub(crate) fn end_rule(&mut self, tx: &mut Transaction<'_>, space: Option<&SpaceId>, category: Category) -> bool {
-        tx.delete(Table::Retention, key::retention(space, category));
+        tx.remove::<RetentionRecord>((space, category));
         self.rules.remove(&(space.cloned(), category)).is_some()
     }
 
     /// Records how far the reasons were moved. `None` means that all of them were moved.
     pub(crate) fn set_moved(&mut self, tx: &mut Transaction<'_>, moved: Option<MovedReasons>) {
         match &moved {
-            Some(moved) => tx.put(Vec::new(), moved),
-            None => tx.delete(Table::MovedReasons, Vec::new()),
+            Some(moved) => tx.put((), moved),
+            None => tx.remove::<MovedReasons>(()),
         }
         self.moved = moved;
     }

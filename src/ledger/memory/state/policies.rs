@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::memory::state::spaces::SpaceRecord;
 use crate::rules::policy::Policy;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::types::ids::{LedgerTime, Name, ProposalNo};
 use crate::types::kinds::Category;
 use crate::types::level::Level;
@@ -23,10 +22,7 @@ pub struct PolicyRecord {
     pub proposal: Option<ProposalNo>,
 }
 
-impl Record for PolicyRecord {
-    const TABLE: Table = Table::Policies;
-    const NAME: &'static str = "policy";
-}
+record!(PolicyRecord in Policies, "policy", key::policy(name: &'a Name, version: u32));
 
 /// The policy that a category uses.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,10 +30,7 @@ pub struct CategoryRecord {
     pub policy: Name,
 }
 
-impl Record for CategoryRecord {
-    const TABLE: Table = Table::Categories;
-    const NAME: &'static str = "category";
-}
+record!(CategoryRecord in Categories, "category", key::category(category: Category));
 
 /// The newest version of each policy, and the policy that each category uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -67,8 +60,7 @@ impl Policies {
             Ok(())
         })?;
         for category in Category::ALL {
-            let row_key = key::category(category);
-            if let Some(record) = CategoryRecord::read(archive, &row_key)? {
+            if let Some(record) = CategoryRecord::read(archive, category)? {
                 policies.categories.insert(category, record.policy);
             }
         }

@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
+use crate::tables::record::{Record, key, record};
 use crate::tables::transaction::Transaction;
 use crate::types::codec;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SpaceId};
@@ -75,8 +74,7 @@ enum StoredSpace<S> {
 }
 
 impl Record for SpaceRecord {
-    const TABLE: Table = Table::Spaces;
-    const NAME: &'static str = "space";
+    record!(in Spaces, "space", key::space(id: &'a SpaceId));
 
     fn encode(&self) -> Vec<u8> {
         let stored = if self.is_deleted { StoredSpace::Deleted(self) } else { StoredSpace::V1(self) };
@@ -95,24 +93,18 @@ impl Record for SpaceRecord {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProposalSpace(pub SpaceId);
 
-impl Record for ProposalSpace {
-    const TABLE: Table = Table::ProposalSpaces;
-    const NAME: &'static str = "space of a proposal";
-}
+record!(ProposalSpace in ProposalSpaces, "space of a proposal", key::proposal(no: ProposalNo));
 
 /// The space that an audit entry concerns. Most entries have no such record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EntrySpace(pub SpaceId);
 
-impl Record for EntrySpace {
-    const TABLE: Table = Table::EntrySpaces;
-    const NAME: &'static str = "space of an audit entry";
-}
+record!(EntrySpace in EntrySpaces, "space of an audit entry", key::number(seq: u64));
 
 /// Returns the space of a proposal, or `None` for `default`.
 pub fn space_of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<SpaceRecord>, ArchiveError> {
-    match ProposalSpace::read(archive, &key::proposal(no))? {
-        Some(ProposalSpace(space)) => SpaceRecord::read(archive, &key::space(&space)),
+    match ProposalSpace::read(archive, no)? {
+        Some(ProposalSpace(space)) => SpaceRecord::read(archive, &space),
         None => Ok(None),
     }
 }
@@ -120,7 +112,7 @@ pub fn space_of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<SpaceRec
 /// Returns the space of an agent, or `None` for `default`.
 pub fn space_of_agent(archive: &dyn Archive, id: &AgentId) -> Result<Option<SpaceRecord>, ArchiveError> {
     match id.space() {
-        Some(space) => SpaceRecord::read(archive, &key::space(&space)),
+        Some(space) => SpaceRecord::read(archive, &space),
         None => Ok(None),
     }
 }
@@ -179,7 +171,7 @@ impl Spaces {
 
     /// Adds a space, or replaces its record.
     pub(crate) fn keep(&mut self, tx: &mut Transaction<'_>, space: SpaceRecord) {
-        tx.put(key::space(&space.id), &space);
+        tx.put(&space.id, &space);
         self.0.insert(space.id.clone(), space);
     }
 
@@ -201,7 +193,7 @@ impl Spaces {
 impl Transaction<'_> {
     /// Returns the space of a proposal, or `None` for `default`.
     pub(crate) fn space_of(&self, proposal: ProposalNo) -> Result<Option<SpaceId>, ArchiveError> {
-        let space = self.read::<ProposalSpace>(&key::proposal(proposal))?;
+        let space = self.read::<ProposalSpace>(proposal)?;
         Ok(space.map(|ProposalSpace(space)| space))
     }
 }

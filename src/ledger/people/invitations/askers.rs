@@ -65,7 +65,7 @@ impl Ledger {
         {
             let mut record = self.invitations_of(tx, id)?;
             record.had_special_rights_at = Some(tx.time);
-            tx.put(key::agent(id), &record);
+            tx.put(id, &record);
         }
         Ok(())
     }
@@ -120,7 +120,7 @@ fn has_answered_approval(tx: &Transaction<'_>, id: &AgentId) -> Result<bool, Arc
     let (table, order) = (Table::VotesByVoter, ScanOrder::Descending);
     tx.archive.scan(table, &prefix, end.as_deref(), order, &mut visit)?;
     for no in proposals {
-        let record = tx.read::<ProposalRecord>(&key::proposal(no))?;
+        let record = tx.read::<ProposalRecord>(no)?;
         let frozen = record.and_then(|record| record.frozen);
         if frozen.is_some_and(|frozen| frozen.is_approval()) {
             return Ok(true);

@@ -3,8 +3,7 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::Record;
-use crate::tables::table::Table;
+use crate::tables::record::{key, record};
 use crate::types::ids::{AgentId, LedgerTime, SpaceId};
 use crate::types::kinds::Role;
 
@@ -23,10 +22,7 @@ pub struct InvitationsRecord {
     pub had_special_rights_at: Option<LedgerTime>,
 }
 
-impl Record for InvitationsRecord {
-    const TABLE: Table = Table::Invitations;
-    const NAME: &'static str = "record of invitations";
-}
+record!(InvitationsRecord in Invitations, "record of invitations", key::agent(id: &'a AgentId));
 
 /// An invitation. Its text, with the person's name, is only in its link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -35,7 +35,7 @@ impl Anchor {
 
     /// Returns true if the audit log of these tables has another entry in the anchor's place.
     pub fn is_replaced_in(&self, archive: &dyn Archive) -> Result<bool, ArchiveError> {
-        let entry = AuditEntry::read(archive, &key::number(self.entry))?;
+        let entry = AuditEntry::read(archive, self.entry)?;
         Ok(entry.is_some_and(|entry| entry.hash != self.hash))
     }
 
@@ -50,7 +50,7 @@ impl Anchor {
 /// Returns true if a certified statement shows that the committee has another history than these tables. Certificates
 /// of other incarnations show nothing, since a restore gives up a part of the history.
 pub fn is_contradicted(archive: &dyn Archive, incarnation: u64, certified: &Statement) -> Result<bool, ArchiveError> {
-    let closing = ClosingRecord::read(archive, &key::number(certified.ordinal.0))?;
+    let closing = ClosingRecord::read(archive, certified.ordinal)?;
     let Some(closing) = closing.filter(|_| certified.incarnation == incarnation) else {
         return Ok(false);
     };

@@ -44,7 +44,7 @@ pub fn approval_rule(
     version: Option<u32>,
 ) -> Result<Option<ApprovalRuleRecord>, ArchiveError> {
     if let Some(version) = version {
-        return ApprovalRuleRecord::read(archive, &key::approval_rule(space, rule, version));
+        return ApprovalRuleRecord::read(archive, (space, rule, version));
     }
     let newest = key::approval_rule(space, rule, u32::MAX);
     let rows = Rows::under(Table::ApprovalRules, key::rule_of(&newest), None);
@@ -83,7 +83,7 @@ pub fn overriders_of(archive: &dyn Archive, rule: &ApprovalRuleRecord) -> Result
     }
     each_member(archive, rule.space.as_ref(), |agent| {
         if agent.is_in_any(&rule.overriders) && agent.can_approve() {
-            overriders.extend(AgentRecord::read(archive, &key::agent(&agent.id))?);
+            overriders.extend(AgentRecord::read(archive, &agent.id)?);
         }
         Ok(())
     })?;

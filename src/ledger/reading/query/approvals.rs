@@ -10,7 +10,7 @@ use crate::documents::approvals::Approval;
 use crate::documents::document::{Document, Electorate};
 use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, DeletedBallots, ProposalRecord, key};
+use crate::tables::record::{AgentSummary, DeletedBallots, ProposalRecord};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, VoteId};
@@ -157,7 +157,7 @@ pub fn approval(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Approval
         None => None,
     };
     // Only settings that nodes have checked are stored.
-    let checked = Transaction::reading(archive).read::<ProposalSettings>(&key::proposal(no))?;
+    let checked = Transaction::reading(archive).read::<ProposalSettings>(no)?;
     let is_requester_removed = match &record.author {
         Principal::Agent(id) => agent(archive, id)?.is_some_and(|agent| agent.standing.is_final()),
         Principal::System | Principal::Administrator | Principal::Voters | Principal::Registrar => false,

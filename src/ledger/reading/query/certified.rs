@@ -79,7 +79,7 @@ pub fn uncertified(
 
 /// Returns a closing without a certificate. Returns `None` if it has one.
 pub fn waiting(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<UncertifiedRecord>, ArchiveError> {
-    UncertifiedRecord::read(archive, &key::number(ordinal.0))
+    UncertifiedRecord::read(archive, ordinal)
 }
 
 /// Returns the certificate of a closing: the exact bytes that were recorded first.
@@ -109,13 +109,13 @@ pub fn committee_certificate(
 /// Returns the omitted ballots because of which a closing was contested. Empty if it was not contested, or if the
 /// ballots are not recorded yet.
 pub fn omissions(archive: &dyn Archive, ordinal: Ordinal) -> Result<Vec<OmittedBallot>, ArchiveError> {
-    let record = OmissionsRecord::read(archive, &key::number(ordinal.0))?;
+    let record = OmissionsRecord::read(archive, ordinal)?;
     Ok(record.map_or_else(Vec::new, |record| record.ballots))
 }
 
 /// Returns the arbiter's ruling that caused a closing. Returns `None` if the ballots determined the outcome.
 pub fn ruling(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<RulingRecord>, ArchiveError> {
-    RulingRecord::read(archive, &key::number(ordinal.0))
+    RulingRecord::read(archive, ordinal)
 }
 
 pub fn has_certificate(archive: &dyn Archive, ordinal: Ordinal) -> Result<bool, ArchiveError> {
@@ -130,7 +130,7 @@ pub fn certified_digest(archive: &dyn Archive, ordinal: Ordinal) -> Result<Optio
 
 /// Returns true if the outcome of a proposal has a certificate.
 pub fn is_certified(archive: &dyn Archive, no: ProposalNo) -> Result<bool, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let record = ProposalRecord::read(archive, no)?;
     Ok(record.is_some_and(|record| record.is_certified()))
 }
 

@@ -18,7 +18,7 @@ pub fn awaits_contribution(archive: &dyn Archive, genesis: &Genesis, command: &C
         Command::JointKey(message) => awaits_message(archive, genesis, message),
         Command::Decrypt { proposal, partial_decryption } => awaits_decryption(archive, *proposal, partial_decryption),
         Command::Sign(message) => {
-            let core = CoreRecord::read(archive, &[])?.unwrap_or_default();
+            let core = CoreRecord::read(archive, ())?.unwrap_or_default();
             let reader = ContributionReader {
                 archive,
                 trust: genesis.trust(),

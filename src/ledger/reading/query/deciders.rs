@@ -6,14 +6,14 @@ use super::rows::Rows;
 use super::{ROWS_SCANNED_MAX, agent, core, space_of_agent};
 use crate::memory::state::deciders::DecidersRecord;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, Record, key};
+use crate::tables::record::{AgentSummary, Record};
 use crate::tables::space_index;
 use crate::tables::table::Table;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 
 /// Returns the cluster's deciders, and the lists that may replace them.
 pub fn deciders(archive: &dyn Archive) -> Result<DecidersRecord, ArchiveError> {
-    Ok(DecidersRecord::read(archive, &[])?.unwrap_or_default())
+    Ok(DecidersRecord::read(archive, ())?.unwrap_or_default())
 }
 
 /// Returns the keys that somebody else gave to named deciders and that do not count yet, with the time from which they
@@ -40,7 +40,7 @@ pub fn deciders_are_missing(archive: &dyn Archive, record: &DecidersRecord) -> R
     match (record.list(), record.residents) {
         (Some(named), _) => {
             for id in named {
-                let agent = AgentSummary::read(archive, &key::agent(id))?;
+                let agent = AgentSummary::read(archive, id)?;
                 found = found.saturating_add(agent.is_some_and(|it| can_decide(&it)).into());
             }
         }
@@ -53,7 +53,7 @@ pub fn deciders_are_missing(archive: &dyn Archive, record: &DecidersRecord) -> R
                 return Ok(false);
             }
             for row_key in residents {
-                let agent = AgentSummary::read(archive, &row_key)?;
+                let agent = AgentSummary::read_row(archive, &row_key)?;
                 found = found.saturating_add(agent.is_some_and(|it| can_decide(&it)).into());
                 if record.check_number(found).is_ok() {
                     break;

@@ -4,19 +4,19 @@ use super::erasure;
 use crate::memory::state::erasures::ErasureRecord;
 use crate::reading::visible::ReadAccess;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRetentionRecord, DeletedBallots, Record as _, SpaceDeletion, key};
+use crate::tables::record::{BallotRetentionRecord, DeletedBallots, Record as _, SpaceDeletion};
 use crate::types::ids::{ErasureNo, ProposalNo, SpaceId};
 
 /// Returns `None` unless the ballots of a decision were deleted.
 pub fn deleted_ballots(archive: &dyn Archive, no: ProposalNo) -> Result<Option<DeletedBallots>, ArchiveError> {
-    DeletedBallots::read(archive, &key::proposal(no))
+    DeletedBallots::read(archive, no)
 }
 
 pub fn ballot_retention(
     archive: &dyn Archive,
     space: Option<&SpaceId>,
 ) -> Result<Option<BallotRetentionRecord>, ArchiveError> {
-    BallotRetentionRecord::read(archive, &key::of_space(space))
+    BallotRetentionRecord::read(archive, space)
 }
 
 /// Counts the decisions whose ballots were deleted in the spaces that a reader sees. `archive` is that reader's view.
@@ -42,7 +42,7 @@ pub fn space_deletion(
     archive: &dyn Archive,
     space: &SpaceId,
 ) -> Result<Option<(ErasureNo, ErasureRecord)>, ArchiveError> {
-    let Some(SpaceDeletion(no)) = SpaceDeletion::read(archive, &key::of_space(Some(space)))? else {
+    let Some(SpaceDeletion(no)) = SpaceDeletion::read(archive, Some(space))? else {
         return Ok(None);
     };
     Ok(erasure(archive, no)?.map(|order| (no, order)))

@@ -18,7 +18,7 @@ pub fn departure(
     round: u32,
     elector: &AgentId,
 ) -> Result<Option<DepartureRecord>, ArchiveError> {
-    DepartureRecord::read(archive, &key::departure(no, round, elector))
+    DepartureRecord::read(archive, (no, round, elector))
 }
 
 /// Returns the departures that the result of a closing names. There are none unless they have changed the count.
@@ -37,6 +37,6 @@ pub fn counted_departures(
 
 /// Returns the number of electors of a secret vote whose delegations do not count.
 pub fn ignored_delegations(archive: &dyn Archive, no: ProposalNo) -> Result<u64, ArchiveError> {
-    let ignored = IgnoredDelegations::read(archive, &key::proposal(no))?;
+    let ignored = IgnoredDelegations::read(archive, no)?;
     Ok(ignored.map_or(0, |IgnoredDelegations(count)| count))
 }

@@ -112,7 +112,7 @@ pub fn open_votes(
     let rows = Rows::before(Table::Open, before.map(key::proposal));
     let found = rows.page(archive, limit, |row_key, _| {
         let no = ProposalNo(last_number(row_key, "proposal")?);
-        let record = ProposalRecord::read(archive, row_key)?.filter(|record| record.status == Status::Voting);
+        let record = ProposalRecord::read_row(archive, row_key)?.filter(|record| record.status == Status::Voting);
         let (Some(record), Some(frozen)) = (&record, record.as_ref().and_then(|r| r.frozen.as_ref())) else {
             return Ok((no, None));
         };
@@ -140,7 +140,7 @@ pub fn elector(
     no: ProposalNo,
     id: &AgentId,
 ) -> Result<Result<ElectorWithDelegate, Refusal>, ArchiveError> {
-    let Some(proposal) = ProposalRecord::read(archive, &key::proposal(no))? else {
+    let Some(proposal) = ProposalRecord::read(archive, no)? else {
         return Ok(Err(Refusal::unknown_proposal(no)));
     };
     let Some(agent) = agent(archive, id)? else {

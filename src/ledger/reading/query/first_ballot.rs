@@ -8,7 +8,7 @@ use crate::decisions::eligibility::can_vote_with;
 use crate::documents::ballot::CheckedBallot;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentSummary, ProposalRecord, Record as _, key};
+use crate::tables::record::{AgentSummary, ProposalRecord, Record as _};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Marks;
 use crate::types::ids::LedgerTime;
@@ -24,7 +24,7 @@ pub fn is_first_ballot(
     now: LedgerTime,
 ) -> Result<bool, ArchiveError> {
     let (no, voter) = (ballot.proposal, &ballot.voter);
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let record = ProposalRecord::read(archive, no)?;
     let Some(record) = record.filter(|it| it.status == Status::Voting && it.round == ballot.round) else {
         return Ok(false);
     };

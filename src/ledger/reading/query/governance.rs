@@ -76,18 +76,18 @@ pub fn detected(archive: &dyn Archive) -> Result<DetectionCounts, ArchiveError> 
 }
 
 pub fn appeal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<AppealRecord>, ArchiveError> {
-    AppealRecord::read(archive, &key::proposal(no))
+    AppealRecord::read(archive, no)
 }
 
 /// Returns the number of all appellants, and while their appeal is pending the number with which the electors vote again.
 pub fn appellants(archive: &dyn Archive, no: ProposalNo) -> Result<(u64, Option<u64>), ArchiveError> {
-    let (view, record) = (Transaction::reading(archive), ProposalRecord::read(archive, &key::proposal(no))?);
+    let (view, record) = (Transaction::reading(archive), ProposalRecord::read(archive, no)?);
     Ok((view.appellants(no)?, record.map_or(Ok(None), |record| view.appellants_needed(&record))?))
 }
 
 /// Returns the report on the results of a decision.
 pub fn effectiveness(archive: &dyn Archive, no: ProposalNo) -> Result<Option<EffectivenessRecord>, ArchiveError> {
-    EffectivenessRecord::read(archive, &key::proposal(no))
+    EffectivenessRecord::read(archive, no)
 }
 
 /// Returns the delegations of an agent that have ended, or no longer count, because their delegate was removed.
@@ -107,6 +107,6 @@ pub fn delegations_to_former_members(
 
 /// Returns the statement with which the author has signed a proposal.
 pub fn author_signature(archive: &dyn Archive, no: ProposalNo) -> Result<Option<String>, ArchiveError> {
-    let signature = AuthorSignature::read(archive, &key::proposal(no))?;
+    let signature = AuthorSignature::read(archive, no)?;
     Ok(signature.map(|AuthorSignature(jws)| jws))
 }

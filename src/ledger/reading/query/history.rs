@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{agents, ballots, closing, closings, conduct, core, deleted_ballots, electorate, round, rounds};
 use crate::analysis::{ClusterTotals, ElectorVote, Ending, Health, History, RollCall, Side};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, key};
+use crate::tables::record::{BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord};
 use crate::types::ids::{AgentId, ProposalNo};
 use crate::types::kinds::Category;
 use crate::types::kinds::Outcome;
@@ -52,7 +52,7 @@ fn roll_call(archive: &dyn Archive, closing: &ClosingRecord, ending: Ending) -> 
     let no = closing.proposal;
     let missing = |what: &str| ArchiveError { reason: format!("{no} was voted on and has no {what}") };
     let closed = round(archive, no, closing.round)?.ok_or_else(|| missing("record of its round"))?;
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let record = ProposalRecord::read(archive, no)?;
     let frozen = record.and_then(|record| record.frozen).ok_or_else(|| missing("record of its opening"))?;
     let electors = electorate(archive, no)?.ok_or_else(|| missing("electorate"))?.electors.into_iter();
     let mut electors: BTreeMap<AgentId, Option<ElectorVote>> = electors.map(|elector| (elector.id, None)).collect();

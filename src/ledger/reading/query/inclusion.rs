@@ -49,7 +49,7 @@ pub fn inclusion(
     if ballot.cluster_id != genesis.cluster_id() {
         return Ok(Inclusion::NeverCounts);
     }
-    let proposal = ProposalRecord::read(archive, &key::proposal(ballot.proposal))?;
+    let proposal = ProposalRecord::read(archive, ballot.proposal)?;
     let Some(record) = proposal.filter(|record| record.round >= ballot.round) else {
         return Ok(Inclusion::Unknown);
     };
@@ -73,7 +73,7 @@ pub fn inclusion(
     }
     let closing = match (&record.closed, record.status) {
         (None, Status::Voting) => None,
-        (Some(closed), _) => ClosingRecord::read(archive, &key::number(closed.ordinal.0))?
+        (Some(closed), _) => ClosingRecord::read(archive, closed.ordinal)?
             .filter(|closing| match counted {
                 None if !frozen.is_standing() => closing.has_run_out(Some(frozen)),
                 _ => closing.is_contestable(Some(frozen)),
@@ -195,7 +195,7 @@ fn newest_ballot(
     })?;
     let newest = found.map(|number| VoteId { proposal: record.no, number: u64::from_be_bytes(number) });
     match newest {
-        Some(vote) => BallotRecord::read(archive, &key::vote(vote)),
+        Some(vote) => BallotRecord::read(archive, vote),
         None => Ok(None),
     }
 }

@@ -9,7 +9,7 @@ use crate::types::ids::AgentId;
 
 /// Returns the invitations of an agent, or `None` if none was recorded.
 pub fn invitations_of(archive: &dyn Archive, id: &AgentId) -> Result<Option<InvitationsRecord>, ArchiveError> {
-    let record = InvitationsRecord::read(archive, &key::agent(id))?;
+    let record = InvitationsRecord::read(archive, id)?;
     Ok(record.filter(|record| !record.invitations.is_empty()))
 }
 

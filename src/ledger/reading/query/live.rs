@@ -10,7 +10,7 @@ use crate::decisions::hidden::HiddenRounds;
 use crate::decisions::result::{FullResult, count_poll};
 use crate::memory::poll::Poll;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record, key};
+use crate::tables::record::{BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ProposalNo};
 
@@ -45,7 +45,7 @@ impl LiveResults {
     /// opens, and while answers are hidden.
     /// Fails if the archive cannot be read.
     pub fn result_of(&self, archive: &dyn Archive, no: ProposalNo) -> Result<Option<FullResult>, ArchiveError> {
-        let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? else {
+        let Some(record) = ProposalRecord::read(archive, no)? else {
             return Ok(None);
         };
         let Some(frozen) = &record.frozen else {

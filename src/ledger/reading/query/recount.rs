@@ -15,7 +15,7 @@ use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerm
 use crate::secret::certificate::KeyCertificate;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord, key};
+use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord};
 use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
 use crate::tables::transaction::Transaction;
 use crate::tables::{epochs, statement};
@@ -51,13 +51,13 @@ pub fn named_key(archive: &dyn Archive, id: &AgentId, kid: &Kid) -> Result<Optio
     if let Some(retired) = retired {
         return Ok(Some(AgentKey { key: retired.key, attestation: retired.attestation, proof: retired.proof }));
     }
-    let guest = GuestKeyRecord::read(archive, &key::kid(kid))?.filter(|guest| guest.agent == *id);
+    let guest = GuestKeyRecord::read(archive, kid)?.filter(|guest| guest.agent == *id);
     Ok(guest.map(GuestKeyRecord::into_key))
 }
 
 /// Returns a former key of an agent.
 pub fn retired_key(archive: &dyn Archive, kid: &Kid) -> Result<Option<RetiredKeyRecord>, ArchiveError> {
-    RetiredKeyRecord::read(archive, &key::kid(kid))
+    RetiredKeyRecord::read(archive, kid)
 }
 
 /// Recounts a proposal from all of its stored ballots, and verifies each one. Returns `None` if voting never opened.
@@ -89,7 +89,7 @@ pub fn decrypted(
     if recounted.terms.frozen.joint_key.is_none() {
         return Ok(Ok(recounted));
     }
-    let record = ProposalRecord::read(archive, &key::proposal(recounted.terms.proposal))?;
+    let record = ProposalRecord::read(archive, recounted.terms.proposal)?;
     let closed = record.and_then(|record| record.closed);
     let decryption = closed.map(|closed| decryption(archive, closed.ordinal));
     let Some(decryption) = decryption.transpose()?.flatten() else {
@@ -123,7 +123,7 @@ pub fn decryption(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<Decr
     let Some(sealed) = sealed_before(archive, &closing)? else {
         return Ok(None);
     };
-    let collected = PartialDecryptionsRecord::read(archive, &key::number(sealed.0))?;
+    let collected = PartialDecryptionsRecord::read(archive, sealed)?;
     let Some(collected) = collected.filter(PartialDecryptionsRecord::is_complete) else {
         return Ok(None);
     };
@@ -146,7 +146,7 @@ pub fn key_certificate(
     no: ProposalNo,
     round: u32,
 ) -> Result<Option<KeyCertificate>, ArchiveError> {
-    KeyCertificate::read(archive, &key::round(no, round))
+    KeyCertificate::read(archive, (no, round))
 }
 
 /// A cache of keys. Looking up a key reads its agent's record and verifies the attestation, which takes longer than
@@ -193,8 +193,8 @@ pub fn begin_recount(
     genesis: &Genesis,
     no: ProposalNo,
 ) -> Result<Option<Result<Recount, RecountError>>, ArchiveError> {
-    let Some((record, frozen)) = ProposalRecord::read(archive, &key::proposal(no))?
-        .and_then(|record| record.frozen.clone().map(|frozen| (record, frozen)))
+    let Some((record, frozen)) =
+        ProposalRecord::read(archive, no)?.and_then(|record| record.frozen.clone().map(|frozen| (record, frozen)))
     else {
         return Ok(None);
     };
@@ -235,7 +235,7 @@ pub fn complete_recount(
     if let Err(error) = continue_recount(archive, genesis, recount, keys)? {
         return Ok(Err(error));
     }
-    let record = ProposalRecord::read(archive, &key::proposal(recount.proposal()))?;
+    let record = ProposalRecord::read(archive, recount.proposal())?;
     let Some((id, terms)) = record.as_ref().and_then(ProposalRecord::meeting) else {
         return Ok(Ok(()));
     };

@@ -3,7 +3,7 @@
 use crate::entry::command::Entry;
 use crate::refusals::answer::Answer;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, RequestRecord, key};
+use crate::tables::record::{Record, RequestRecord};
 use crate::types::audit::AuditEntry;
 
 use super::core;
@@ -17,8 +17,7 @@ pub fn answer(archive: &dyn Archive, entry: &Entry) -> Result<Option<Answer>, Ar
     let Some(request) = &entry.request else {
         return Ok(None);
     };
-    let row_key = key::request(&entry.principal, &request.key);
-    let Some(first) = RequestRecord::read(archive, &row_key)? else {
+    let Some(first) = RequestRecord::read(archive, (&entry.principal, &request.key))? else {
         return Ok(None);
     };
     let is_same = first.body == request.body
@@ -32,13 +31,13 @@ fn audit_entry(archive: &dyn Archive, answer: &Answer) -> Result<Option<AuditEnt
     let (mut low, mut high) = (0, core(archive)?.audit_entries);
     while low < high {
         let middle = low.midpoint(high);
-        let found = AuditEntry::read(archive, &key::number(middle))?;
+        let found = AuditEntry::read(archive, middle)?;
         if found.is_some_and(|found| found.index > answer.index) {
             high = middle;
         } else {
             low = middle.saturating_add(1);
         }
     }
-    let last = AuditEntry::read(archive, &key::number(low.saturating_sub(1)))?;
+    let last = AuditEntry::read(archive, low.saturating_sub(1))?;
     Ok(last.filter(|last| last.hash == answer.audit_head))
 }

@@ -16,7 +16,7 @@ use crate::tables::epochs;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::{
     AgentSummary, InvalidShareRecord, ProposalRecord, Record, SeatRecord, SignatureRecord, SignerRecord, SignerUse,
-    SignersStateRecord, SigningProgress, SigningRecord, key,
+    SignersStateRecord, SigningProgress, SigningRecord,
 };
 use crate::tables::transaction::outcome_of;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SeatName, SpaceId};
@@ -28,7 +28,7 @@ pub fn allows_signers(archive: &dyn Archive) -> Result<bool, ArchiveError> {
 
 /// Returns the state that all signers share, or `None` if nobody has allowed or used signers.
 pub fn signers_state(archive: &dyn Archive) -> Result<Option<SignersStateRecord>, ArchiveError> {
-    SignersStateRecord::read(archive, &[])
+    SignersStateRecord::read(archive, ())
 }
 
 /// Returns the certificate of the signing key, or `None` until the seats have made the key.
@@ -59,7 +59,7 @@ pub fn invalid_shares(
 ) -> Result<Vec<(SeatName, InvalidShareRecord)>, ArchiveError> {
     let mut found = Vec::new();
     for seat in epochs::newest(archive, genesis.trust())?.into_iter().flat_map(|it| it.seats) {
-        let record = InvalidShareRecord::read(archive, &key::kid(&seat.public_key.public_key().kid()))?;
+        let record = InvalidShareRecord::read(archive, &seat.public_key.public_key().kid())?;
         found.extend(record.map(|record| (seat.name, record)));
     }
     Ok(found)
@@ -67,19 +67,14 @@ pub fn invalid_shares(
 
 /// Returns the signers of all spaces, also those that have ended.
 pub fn all_signers(archive: &dyn Archive) -> Result<Vec<SignerRecord>, ArchiveError> {
-    let mut signers = Vec::new();
-    SignerRecord::each(archive, &[], None, |_, signer| {
-        signers.push(signer);
-        Ok(())
-    })?;
-    Ok(signers)
+    SignerRecord::all(archive)
 }
 
 /// Returns those of a signer's people who can vote at present.
 pub fn signer_voters(archive: &dyn Archive, definition: &SignerDefinition) -> Result<Vec<AgentId>, ArchiveError> {
     let mut voters = Vec::new();
     for id in &definition.people {
-        let agent = AgentSummary::read(archive, &key::agent(id))?;
+        let agent = AgentSummary::read(archive, id)?;
         if agent.is_some_and(|agent| agent.can_vote_for_signer()) {
             voters.push(id.clone());
         }
@@ -110,9 +105,9 @@ pub fn signer_newcomers(
 
 /// Returns the signer that a proposal asks for a signature.
 pub fn requested_signer(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Name>, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(no))?;
+    let record = ProposalRecord::read(archive, no)?;
     let is_request = record.is_some_and(|it| it.signer_use == Some(SignerUse::Sign));
-    let settings = <ProposalSettings as Record>::read(archive, &key::proposal(no))?;
+    let settings = <ProposalSettings as Record>::read(archive, no)?;
     let named = settings.and_then(|it| it.signer).filter(|_| is_request);
     Ok(named.map(|named| named.name))
 }
@@ -132,13 +127,13 @@ pub enum SignatureState {
 }
 
 pub fn signature(archive: &dyn Archive, genesis: &Genesis, id: SignatureId) -> Result<SignatureState, ArchiveError> {
-    if let Some(signed) = SignatureRecord::read(archive, &key::signature(id))? {
+    if let Some(signed) = SignatureRecord::read(archive, id)? {
         let signable = Signable::recorded(archive, id, signed.closing);
         let output = signable.and_then(|signable| signable.render(&signed.signature));
         let (at, output) = (signed.signed_at, outcome_of(output)?.ok());
         return Ok(SignatureState::Signed { at, output });
     }
-    let Some(signing) = SigningRecord::read(archive, &key::signature(id))? else {
+    let Some(signing) = SigningRecord::read(archive, id)? else {
         return Ok(SignatureState::NotStarted);
     };
     let missing = missing_seats(archive, genesis, signing)?.into_iter();
@@ -173,7 +168,7 @@ fn missing_seats(
             let signer = match outcome_of(Signable::recorded(archive, signing.id, signing.closing))? {
                 Ok(Signable::Request(decision)) => {
                     let space = decision.decided.document.space.as_ref();
-                    SignerRecord::read(archive, &key::signer(space, &decision.named.name))?
+                    SignerRecord::read(archive, (space, &decision.named.name))?
                 }
                 _ => None,
             };

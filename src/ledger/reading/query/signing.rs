@@ -72,11 +72,7 @@ pub fn signing_tasks(
     genesis: &Genesis,
     seat_key: &PublicKey,
 ) -> Result<Vec<SigningTask>, ArchiveError> {
-    let mut signings = Vec::new();
-    SigningRecord::each(archive, &[], None, |_, signing| {
-        signings.push(signing);
-        Ok(())
-    })?;
+    let signings = SigningRecord::all(archive)?;
     if signings.is_empty() {
         return Ok(Vec::new());
     }
@@ -85,7 +81,7 @@ pub fn signing_tasks(
     let is_seat = seats.any(|seat| seat.public_key.public_key() == seat_key);
     let mut holder = None;
     if let Some(shares) = signing_shares(archive)? {
-        let level = CoreRecord::read(archive, &[])?.unwrap_or_default().level;
+        let level = CoreRecord::read(archive, ())?.unwrap_or_default().level;
         let seat = ActingKeys::of_holders(archive, trust, shares.id.epoch, level)?.seat_of(seat_key);
         let seat = seat.filter(|seat| shares.announcements.contains_key(seat));
         holder = seat.map(|seat| (shares.id, seat));
@@ -123,7 +119,7 @@ pub fn verified_signing_shares(
     genesis: &Genesis,
     id: &JointKeyId,
 ) -> Result<Option<(DealtShares, KeyRecord)>, ArchiveError> {
-    let shares = JointKeyRecord::read(archive, &key::number(id.number))?.filter(|shares| shares.id == *id);
+    let shares = JointKeyRecord::read(archive, id.number)?.filter(|shares| shares.id == *id);
     let verify = |shares| shares_for_signing(archive, genesis.trust(), &shares);
     shares.map(verify).transpose()
 }
@@ -177,11 +173,7 @@ pub fn foundings_keep_seats(
 
 /// Returns the committees after the first one, and whether each was founded.
 fn later_committees(archive: &dyn Archive) -> Result<Vec<(CommitteeRecord, bool)>, ArchiveError> {
-    let mut records = Vec::new();
-    CommitteeRecord::each(archive, &[], None, |_, record| {
-        records.push(record);
-        Ok(())
-    })?;
+    let records = CommitteeRecord::all(archive)?;
     let with_origin = |record: CommitteeRecord| {
         let founding = archive.get(Table::Foundings, &key::number(record.epoch))?;
         Ok((record, founding.is_some()))
@@ -289,7 +281,7 @@ impl<'a> DecisionVerifier<'a> {
 
     fn approved_definition(&self, no: ProposalNo) -> Result<SignerDecision, CommandError> {
         let uncertified = || refuse(SignerFault::Uncertified(no));
-        let record = ProposalRecord::read(self.archive, &key::proposal(no))?;
+        let record = ProposalRecord::read(self.archive, no)?;
         let closed = record.and_then(|it| it.closed).ok_or_else(uncertified)?;
         let decision = SignerDecision::read(self.archive, self.statement(no, closed.ordinal)?)?;
         decision.check_approved()?;

@@ -28,8 +28,8 @@ pub fn spaces(
 
 /// Returns true if an audit entry concerns a space that `archive` does not show.
 pub fn is_withheld(archive: &dyn Archive, seq: u64) -> Result<bool, ArchiveError> {
-    Ok(match EntrySpace::read(archive, &key::number(seq))? {
-        Some(EntrySpace(space)) => SpaceRecord::read(archive, &key::space(&space))?.is_none(),
+    Ok(match EntrySpace::read(archive, seq)? {
+        Some(EntrySpace(space)) => SpaceRecord::read(archive, &space)?.is_none(),
         None => false,
     })
 }
@@ -45,10 +45,10 @@ pub fn space(archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, 
 pub fn undecided(archive: &dyn Archive) -> Result<BTreeMap<SpaceId, u32>, ArchiveError> {
     let mut undecided = BTreeMap::new();
     for no in open_proposals(archive)? {
-        let Some(ProposalSpace(space)) = ProposalSpace::read(archive, &key::proposal(no))? else {
+        let Some(ProposalSpace(space)) = ProposalSpace::read(archive, no)? else {
             continue;
         };
-        let record = ProposalRecord::read(archive, &key::proposal(no))?;
+        let record = ProposalRecord::read(archive, no)?;
         if record.is_some_and(|record| record.status.is_active()) {
             let count = undecided.entry(space).or_insert(0_u32);
             *count = count.saturating_add(1);
@@ -92,7 +92,7 @@ impl SpaceNames {
     pub fn find(&self, archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, ArchiveError> {
         let id = self.0.lock().ids.get(name).cloned();
         let space = match id {
-            Some(id) => SpaceRecord::read(archive, &key::space(&id))?,
+            Some(id) => SpaceRecord::read(archive, &id)?,
             None => None,
         };
         Ok(space.filter(|space| space.name == *name && !space.is_deleted))

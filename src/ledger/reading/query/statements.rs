@@ -6,7 +6,7 @@ use crate::entry::command::Command;
 use crate::entry::orders::{CheckedOrder, OrderAuthor, Ordered};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentRecord, CoreRecord, OrderSeqRecord, Record, key};
+use crate::tables::record::{AgentRecord, CoreRecord, OrderSeqRecord, Record};
 use crate::types::ids::{AgentId, LedgerTime};
 
 /// The time by which the leader's clock can be behind a validator's.
@@ -40,8 +40,8 @@ impl<'c> MeetingStatement<'c> {
     /// Returns true if the ledger would use up the statement's `seq` at about this time, even if it then refused the act.
     /// So no statement can make an honest leader look faulty.
     pub fn is_awaited(&self, archive: &dyn Archive, genesis: &Genesis, now: LedgerTime) -> Result<bool, ArchiveError> {
-        let (core, signed) = (CoreRecord::read(archive, &[])?.unwrap_or_default(), &self.checked.statement);
-        let last = OrderSeqRecord::read(archive, &key::kid(signed.kid()))?.map(|it| it.seq);
+        let (core, signed) = (CoreRecord::read(archive, ())?.unwrap_or_default(), &self.checked.statement);
+        let last = OrderSeqRecord::read(archive, signed.kid())?.map(|it| it.seq);
         if !core.level.has_meetings() || self.checked.required_seq().ok() <= last {
             return Ok(false);
         }
@@ -49,7 +49,7 @@ impl<'c> MeetingStatement<'c> {
         let is_valid_at = |time: LedgerTime| {
             self.checked.check(genesis.cluster_id(), self.order, core.clock_at(time.max(core.time))).is_ok()
         };
-        let agent = AgentRecord::read(archive, &key::agent(&self.member))?.filter(|it| !it.standing.is_final());
+        let agent = AgentRecord::read(archive, &self.member)?.filter(|it| !it.standing.is_final());
         let bound = agent.and_then(|agent| agent.bound_key(signed.kid()));
         Ok(is_valid_at(behind)
             && is_valid_at(now)

@@ -8,7 +8,7 @@ use super::certified::{certificate, committee, newest_committee};
 use crate::entry::founding::{Founding, signed_tables};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::genesis::Genesis;
-use crate::tables::record::{CommitteeRecord, FoundingRecord, Record, key};
+use crate::tables::record::{CommitteeRecord, FoundingRecord, Record};
 use crate::tables::statement::Statement;
 use crate::types::ids::Ordinal;
 
@@ -56,7 +56,7 @@ pub(super) fn is_proven(
 }
 
 fn proof_of(archive: &dyn Archive, record: &CommitteeRecord) -> Result<Option<CommitteeProof>, ArchiveError> {
-    if let Some(founding) = FoundingRecord::read(archive, &key::number(record.epoch))? {
+    if let Some(founding) = FoundingRecord::read(archive, record.epoch)? {
         return Ok(Some(CommitteeProof::Founding(founding.statements)));
     }
     let decided = Ordinal(record.since.0.saturating_sub(1));
@@ -131,7 +131,7 @@ pub fn accepted_tables(
     genesis: &Genesis,
     epoch: u64,
 ) -> Result<Option<TablesClaims>, ArchiveError> {
-    let Some(record) = FoundingRecord::read(archive, &key::number(epoch))? else {
+    let Some(record) = FoundingRecord::read(archive, epoch)? else {
         return Ok(None);
     };
     let stored = committee(archive, genesis, epoch)?;

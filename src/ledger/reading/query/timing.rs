@@ -3,7 +3,7 @@
 use super::core;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
-    ClosingRecord, FrozenTerms, INCLUSION_GRACE_MS, ProposalRecord, Record, UncertifiedRecord, key,
+    ClosingRecord, FrozenTerms, INCLUSION_GRACE_MS, ProposalRecord, Record, UncertifiedRecord,
 };
 use crate::types::audit::AuditEntry;
 use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
@@ -38,14 +38,13 @@ pub struct VotingPeriod {
 
 /// Returns `None` if the closing is certified, or if time has not caused it.
 pub fn timed_closing(archive: &dyn Archive, ordinal: Ordinal) -> Result<Option<TimedClosing>, ArchiveError> {
-    let row_key = key::number(ordinal.0);
-    if UncertifiedRecord::read(archive, &row_key)?.is_none() {
+    if UncertifiedRecord::read(archive, ordinal)?.is_none() {
         return Ok(None);
     }
-    let Some(closing) = ClosingRecord::read(archive, &row_key)? else {
+    let Some(closing) = ClosingRecord::read(archive, ordinal)? else {
         return Ok(None);
     };
-    let proposal = ProposalRecord::read(archive, &key::proposal(closing.proposal))?;
+    let proposal = ProposalRecord::read(archive, closing.proposal)?;
     let frozen = proposal.and_then(|proposal| proposal.frozen);
     if !is_timed(&closing, frozen.as_ref()) {
         return Ok(None);
@@ -93,7 +92,7 @@ fn is_timed(closing: &ClosingRecord, frozen: Option<&FrozenTerms>) -> bool {
 /// Returns true if the committee may still have to count ballots on a proposal, by a node's clock that shows `now`.
 /// The round is open, or time has closed it before that clock got there.
 pub fn is_open_by_clock(archive: &dyn Archive, no: ProposalNo, now: LedgerTime) -> Result<bool, ArchiveError> {
-    let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? else {
+    let Some(record) = ProposalRecord::read(archive, no)? else {
         return Ok(false);
     };
     if record.frozen.is_none_or(|frozen| frozen.ends() <= now) {
@@ -111,7 +110,7 @@ pub fn first_time_after(archive: &dyn Archive, index: LogIndex) -> Result<Option
     // An idle ledger has no such entry, which its last one shows.
     let mut probe = high.saturating_sub(1);
     while low < high {
-        match AuditEntry::read(archive, &key::number(probe))? {
+        match AuditEntry::read(archive, probe)? {
             Some(entry) if entry.index > index => (high, first) = (probe, Some(entry.time)),
             _ => low = probe.saturating_add(1),
         }
@@ -123,7 +122,7 @@ pub fn first_time_after(archive: &dyn Archive, index: LogIndex) -> Result<Option
 /// Returns the time before which a seat must not take part in a signature. If the decision was carried out, this is the
 /// end of its appeal window and of its delay. Other signatures start with the certificate, and wait for nothing.
 pub fn signable_from(archive: &dyn Archive, signature: SignatureId) -> Result<LedgerTime, ArchiveError> {
-    let record = ProposalRecord::read(archive, &key::proposal(signature.proposal))?;
+    let record = ProposalRecord::read(archive, signature.proposal)?;
     let record = record.filter(|record| !signature.is_built_in && record.executed_at.is_some());
     Ok(record.map_or(LedgerTime(0), |record| record.executable_from()))
 }

@@ -9,9 +9,8 @@ use aegis_crypto::{Jwk, Kid, PublicKey};
 use serde::de::Deserializer;
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{Record, key, record};
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name};
 use crate::types::kinds::{Role, Standing};
@@ -187,8 +186,7 @@ impl AgentRecord {
 }
 
 impl Record for AgentRecord {
-    const TABLE: Table = Table::Agents;
-    const NAME: &'static str = "agent record";
+    record!(in Agents, "agent record", key::agent(id: &'a AgentId));
 
     fn encode(&self) -> Vec<u8> {
         let later = NewerAgentFields {
@@ -252,8 +250,7 @@ enum StoredRetired<K> {
 }
 
 impl Record for RetiredKeyRecord {
-    const TABLE: Table = Table::RetiredKeys;
-    const NAME: &'static str = "retired key";
+    record!(in RetiredKeys, "retired key", key::kid(kid: &'a Kid));
 
     fn encode(&self) -> Vec<u8> {
         let stored = if !self.is_ended { StoredRetired::V1(self) } else { StoredRetired::V2(self) };
@@ -275,10 +272,7 @@ pub struct OrderSeqRecord {
     pub seq: u64,
 }
 
-impl Record for OrderSeqRecord {
-    const TABLE: Table = Table::OrderSeqs;
-    const NAME: &'static str = "order seq record";
-}
+record!(OrderSeqRecord in OrderSeqs, "order seq record", key::kid(kid: &'a Kid));
 
 /// A report by an oracle. Each figure is from 0 to 1, in parts per billion.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

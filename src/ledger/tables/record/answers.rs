@@ -2,10 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::{key, record};
 use crate::tables::record::Record;
-use crate::tables::table::Table;
 use crate::types::choice::Choice;
-use crate::types::ids::AgentNo;
+use crate::types::ids::{AgentNo, ProposalNo};
 
 /// Approximate size of an answer without a justification, in bytes.
 const ANSWER_BYTES: usize = 16;
@@ -18,8 +18,7 @@ pub struct AnswersRecord {
 }
 
 impl Record for AnswersRecord {
-    const TABLE: Table = Table::Answers;
-    const NAME: &'static str = "record of answers";
+    record!(in Answers, "record of answers", key::part(no: ProposalNo, part: u32));
 
     fn usual_bytes(&self) -> usize {
         self.answers.len().saturating_mul(ANSWER_BYTES)

@@ -2,9 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::Record;
-use crate::tables::table::Table;
-use crate::types::ids::{AgentId, LedgerTime};
+use super::{key, record};
+use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 use crate::types::principal::Principal;
 
 /// The appeals of electors against a decision.
@@ -22,10 +21,7 @@ pub struct AppealRecord {
     pub decision: Option<AppealDecision>,
 }
 
-impl Record for AppealRecord {
-    const TABLE: Table = Table::Appeals;
-    const NAME: &'static str = "appeal";
-}
+record!(AppealRecord in Appeals, "appeal", key::proposal(no: ProposalNo));
 
 /// The decision on an appeal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

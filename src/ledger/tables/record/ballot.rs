@@ -3,10 +3,9 @@
 use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
-use super::Record;
-use crate::tables::table::Table;
+use super::{key, record};
 use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, LedgerTime, LogIndex, VoteId};
+use crate::types::ids::{AgentId, LedgerTime, LogIndex, ProposalNo, VoteId};
 use crate::types::kinds::EvidenceKind;
 use crate::types::number::Ppb;
 use crate::types::numbers::position_in_round;
@@ -36,10 +35,7 @@ pub struct BallotRecord {
     pub jws: String,
 }
 
-impl Record for BallotRecord {
-    const TABLE: Table = Table::Ballots;
-    const NAME: &'static str = "ballot record";
-}
+record!(BallotRecord in Ballots, "ballot record", key::vote(vote: VoteId));
 
 /// What the rules need of a justification. The text is stored separately, and can be erased.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,7 +82,5 @@ impl EvidenceRecord {
     }
 }
 
-impl Record for EvidenceRecord {
-    const TABLE: Table = Table::Evidence;
-    const NAME: &'static str = "evidence record";
-}
+record!(EvidenceRecord in Evidence, "evidence record",
+    key::evidence(no: ProposalNo, agent: &'a AgentId, round: u32, kind: EvidenceKind));

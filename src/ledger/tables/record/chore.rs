@@ -2,8 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Record;
-use crate::tables::table::Table;
+use super::{key, record};
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentNo, ProposalNo};
 use crate::types::kinds::EvidenceKind;
@@ -58,7 +57,4 @@ pub enum Chore {
     },
 }
 
-impl Record for Chore {
-    const TABLE: Table = Table::Chores;
-    const NAME: &'static str = "chore";
-}
+record!(Chore in Chores, "chore", key::number(number: u64));

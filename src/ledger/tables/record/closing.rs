@@ -4,9 +4,9 @@ use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
+use super::{key, record};
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::{CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally};
-use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
 use crate::types::kinds::Outcome;
@@ -80,10 +80,7 @@ impl ClosingRecord {
     }
 }
 
-impl Record for ClosingRecord {
-    const TABLE: Table = Table::Closings;
-    const NAME: &'static str = "closing record";
-}
+record!(ClosingRecord in Closings, "closing record", key::closing(ordinal: Ordinal));
 
 /// A closing that has no certificate yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,10 +92,7 @@ pub struct UncertifiedRecord {
     pub tree_root: Digest,
 }
 
-impl Record for UncertifiedRecord {
-    const TABLE: Table = Table::Uncertified;
-    const NAME: &'static str = "uncertified closing";
-}
+record!(UncertifiedRecord in Uncertified, "uncertified closing", key::closing(ordinal: Ordinal));
 
 /// A closed round of voting, with the terms that differ between the rounds of a proposal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -131,8 +125,7 @@ enum StoredRound<R> {
 }
 
 impl Record for RoundRecord {
-    const TABLE: Table = Table::Rounds;
-    const NAME: &'static str = "round";
+    record!(in Rounds, "round", key::round(no: ProposalNo, round: u32));
 
     fn encode(&self) -> Vec<u8> {
         let stored = match (self.joint_key, self.departed) {
@@ -167,10 +160,7 @@ pub struct OmissionsRecord {
     pub ballots: Vec<OmittedBallot>,
 }
 
-impl Record for OmissionsRecord {
-    const TABLE: Table = Table::Omissions;
-    const NAME: &'static str = "omitted ballots";
-}
+record!(OmissionsRecord in Omissions, "omitted ballots", key::closing(ordinal: Ordinal));
 
 /// A ballot that a closing omits, and the seat that objected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

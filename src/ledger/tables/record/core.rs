@@ -3,9 +3,8 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{Record, key, record};
 use crate::tables::archive::ArchiveError;
-use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, Ordinal};
 use crate::types::level::Level;
@@ -121,8 +120,7 @@ impl CoreRecord {
 }
 
 impl Record for CoreRecord {
-    const TABLE: Table = Table::Core;
-    const NAME: &'static str = "core record";
+    record!(in Core, "core record", key::only());
 
     fn encode(&self) -> Vec<u8> {
         let later = NewerCoreFields {

@@ -5,9 +5,8 @@ use std::ops::Range;
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
+use super::{key, record};
 use crate::refusals::deletion::DeletionFault;
-use crate::tables::record::Record;
-use crate::tables::table::Table;
 use crate::types::ids::{ErasureNo, LedgerTime, Ordinal, ProposalNo, SpaceId};
 use crate::types::principal::Principal;
 
@@ -26,10 +25,7 @@ pub struct BallotRetentionRecord {
     pub(crate) next_at: Option<LedgerTime>,
 }
 
-impl Record for BallotRetentionRecord {
-    const TABLE: Table = Table::BallotRetention;
-    const NAME: &'static str = "retention of ballots";
-}
+record!(BallotRetentionRecord in BallotRetention, "retention of ballots", key::of_space(space: Option<&'a SpaceId>));
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BallotRule {
@@ -58,10 +54,7 @@ pub struct DeletedBallots {
     pub(crate) events: Range<u64>,
 }
 
-impl Record for DeletedBallots {
-    const TABLE: Table = Table::DeletedBallots;
-    const NAME: &'static str = "record of deleted ballots";
-}
+record!(DeletedBallots in DeletedBallots, "record of deleted ballots", key::proposal(no: ProposalNo));
 
 impl DeletedBallots {
     /// Returns the reason why nothing can be done with the ballots of the proposal.
@@ -74,7 +67,4 @@ impl DeletedBallots {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpaceDeletion(pub ErasureNo);
 
-impl Record for SpaceDeletion {
-    const TABLE: Table = Table::SpaceDeletions;
-    const NAME: &'static str = "deletion of a space";
-}
+record!(SpaceDeletion in SpaceDeletions, "deletion of a space", key::of_space(space: Option<&'a SpaceId>));

@@ -3,9 +3,8 @@
 use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
-use super::Record;
-use crate::tables::table::Table;
-use crate::types::ids::AgentId;
+use super::{key, record};
+use crate::types::ids::{AgentId, ProposalNo};
 
 /// An elector has lost the right to vote before it voted. Later ballots of its delegates do not count for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,16 +42,10 @@ pub struct DepartureRecord {
     pub counted_through: Option<AgentId>,
 }
 
-impl Record for DepartureRecord {
-    const TABLE: Table = Table::Departures;
-    const NAME: &'static str = "departure";
-}
+record!(DepartureRecord in Departures, "departure", key::departure(no: ProposalNo, round: u32, elector: &'a AgentId));
 
 /// The number of electors of a secret vote whose delegations would have counted in an open one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IgnoredDelegations(pub u64);
 
-impl Record for IgnoredDelegations {
-    const TABLE: Table = Table::IgnoredDelegations;
-    const NAME: &'static str = "number of ignored delegations";
-}
+record!(IgnoredDelegations in IgnoredDelegations, "number of ignored delegations", key::proposal(no: ProposalNo));

@@ -2,9 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{Record, key, record};
 use crate::tables::archive::ArchiveError;
-use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::event::{Event, EventPosition};
 
@@ -38,8 +37,7 @@ impl EventRecord {
 }
 
 impl Record for EventRecord {
-    const TABLE: Table = Table::Events;
-    const NAME: &'static str = "event";
+    record!(in Events, "event", key::number(number: u64));
 
     fn encode(&self) -> Vec<u8> {
         codec::encode(self, self.usual_bytes())

@@ -6,8 +6,7 @@ use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{Announcement, Ciphertexts, Deal, JointKey, KeyRecord, PartialDecryption};
 use serde::{Deserialize, Serialize};
 
-use super::Record;
-use crate::tables::table::Table;
+use super::{key, record};
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
 use crate::types::kinds::RoundCause;
@@ -98,25 +97,10 @@ pub struct PartialDecryptionsRecord {
     pub partial_decryptions: Vec<PartialDecryption>,
 }
 
-impl Record for JointKeyRecord {
-    const TABLE: Table = Table::JointKeys;
-    const NAME: &'static str = "joint key";
-}
-
-impl Record for KeyQueueRecord {
-    const TABLE: Table = Table::KeyQueue;
-    const NAME: &'static str = "queue for joint keys";
-}
-
-impl Record for EncryptedSum {
-    const TABLE: Table = Table::EncryptedSums;
-    const NAME: &'static str = "sum of encrypted ballots";
-}
-
-impl Record for PartialDecryptionsRecord {
-    const TABLE: Table = Table::PartialDecryptions;
-    const NAME: &'static str = "partial decryptions";
-}
+record!(JointKeyRecord in JointKeys, "joint key", key::number(number: u64));
+record!(KeyQueueRecord in KeyQueue, "queue for joint keys", key::only());
+record!(EncryptedSum in EncryptedSums, "sum of encrypted ballots", key::proposal(no: ProposalNo));
+record!(PartialDecryptionsRecord in PartialDecryptions, "partial decryptions", key::closing(ordinal: Ordinal));
 
 impl JointKeyRecord {
     pub(crate) const fn is_used(&self) -> bool {

@@ -5,13 +5,26 @@ use aegis_crypto::{Digest, Kid};
 
 use crate::rules::tiers::TierSet;
 pub use crate::tables::archive::after_prefix;
-use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name, ProposalNo, SpaceId, TokenNo, VoteId};
+use crate::types::ids::{AgentId, AgentNo, ErasureNo, LedgerTime, Name, Ordinal, ProposalNo, SpaceId, TokenNo, VoteId};
 use crate::types::kinds::{Category, DelegationScope, EvidenceKind};
 use crate::types::principal::Principal;
 use crate::types::signing::SignatureId;
 
 pub fn number(number: u64) -> Vec<u8> {
     number.to_be_bytes().to_vec()
+}
+
+/// The key in a table with one record.
+pub const fn only() -> Vec<u8> {
+    Vec::new()
+}
+
+pub fn closing(ordinal: Ordinal) -> Vec<u8> {
+    number(ordinal.0)
+}
+
+pub fn erasure(no: ErasureNo) -> Vec<u8> {
+    number(no.0)
 }
 
 pub fn proposal(proposal: ProposalNo) -> Vec<u8> {
@@ -28,6 +41,10 @@ pub fn part(proposal: ProposalNo, part: u32) -> Vec<u8> {
 
 pub fn name(name: &Name) -> Vec<u8> {
     name.as_str().as_bytes().to_vec()
+}
+
+pub fn setting(name: &str) -> Vec<u8> {
+    name.into()
 }
 
 pub fn policy(name: &Name, version: u32) -> Vec<u8> {

@@ -4,12 +4,11 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{Record, key, record};
 use crate::count::Weight;
 use crate::rules::policy::Policy;
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::{Effect, LastCall, MeetingTerms};
-use crate::tables::table::Table;
 use crate::types::choice::{Alternative, Choice};
 use crate::types::codec;
 use crate::types::counting::{CountingSettings, LaterCounting, Majority};
@@ -265,8 +264,7 @@ struct FurtherFields {
 }
 
 impl Record for ProposalRecord {
-    const TABLE: Table = Table::Proposals;
-    const NAME: &'static str = "proposal record";
+    record!(in Proposals, "proposal record", key::proposal(no: ProposalNo));
 
     fn encode(&self) -> Vec<u8> {
         let frozen = self.frozen.as_ref();
@@ -360,10 +358,7 @@ pub struct ElectorateRecord {
     pub electors: Vec<Elector>,
 }
 
-impl Record for ElectorateRecord {
-    const TABLE: Table = Table::Electorates;
-    const NAME: &'static str = "electorate record";
-}
+record!(ElectorateRecord in Electorates, "electorate record", key::part(no: ProposalNo, part: u32));
 
 /// The count of a round's ballots, including those that count through a delegate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -387,10 +382,7 @@ pub struct Tally {
     pub flagged: u64,
 }
 
-impl Record for Tally {
-    const TABLE: Table = Table::Tallies;
-    const NAME: &'static str = "tally";
-}
+record!(Tally in Tallies, "tally", key::proposal(no: ProposalNo));
 
 /// An elector's index in the electorate.
 pub(crate) type ElectorIndex = u32;
@@ -399,10 +391,7 @@ pub(crate) type ElectorIndex = u32;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuthorSignature(pub String);
 
-impl Record for AuthorSignature {
-    const TABLE: Table = Table::AuthorSignatures;
-    const NAME: &'static str = "signature of an author";
-}
+record!(AuthorSignature in AuthorSignatures, "signature of an author", key::proposal(no: ProposalNo));
 
 impl FrozenTerms {
     pub fn last_call(&self) -> Option<LastCall> {

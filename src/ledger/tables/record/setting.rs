@@ -2,9 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{key, record};
 use crate::rules::report_weights::ReportWeights;
-use crate::tables::table::Table;
 use crate::types::condition::Scalar;
 use crate::types::ids::{LedgerTime, ProposalNo};
 
@@ -18,17 +17,6 @@ pub struct SettingRecord<T> {
     pub proposal: ProposalNo,
 }
 
-impl Record for SettingRecord<Scalar> {
-    const TABLE: Table = Table::Parameters;
-    const NAME: &'static str = "parameter";
-}
-
-impl Record for SettingRecord<ReportWeights> {
-    const TABLE: Table = Table::ReportWeights;
-    const NAME: &'static str = "setting";
-}
-
-impl Record for SettingRecord<bool> {
-    const TABLE: Table = Table::Modules;
-    const NAME: &'static str = "module";
-}
+record!(SettingRecord<Scalar> in Parameters, "parameter", key::setting(name: &'a str));
+record!(SettingRecord<ReportWeights> in ReportWeights, "setting", key::setting(name: &'a str));
+record!(SettingRecord<bool> in Modules, "module", key::setting(name: &'a str));

@@ -9,9 +9,8 @@ use aegis_crypto::secret::{JointKey, KeyRecord, NonceCommitment, SignatureShare}
 use aegis_crypto::{Digest, Jwk, Kid, PublicKey};
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{Record, key, record};
 use crate::tables::archive::ArchiveError;
-use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SpaceId};
 use crate::types::joint_key::{JointKeyId, SeatSignature};
@@ -187,8 +186,7 @@ pub struct SlotRecord {
 }
 
 impl Record for SignerRecord {
-    const TABLE: Table = Table::Signers;
-    const NAME: &'static str = "signer";
+    record!(in Signers, "signer", key::signer(space: Option<&'a SpaceId>, name: &'a Name));
 
     fn encode(&self) -> Vec<u8> {
         let stored = match &self.owner_change {
@@ -207,8 +205,7 @@ impl Record for SignerRecord {
 }
 
 impl Record for SignersStateRecord {
-    const TABLE: Table = Table::SignersState;
-    const NAME: &'static str = "state of the signers";
+    record!(in SignersState, "state of the signers", key::only());
 
     fn encode(&self) -> Vec<u8> {
         let stored =
@@ -224,22 +221,7 @@ impl Record for SignersStateRecord {
     }
 }
 
-impl Record for SigningRecord {
-    const TABLE: Table = Table::Signings;
-    const NAME: &'static str = "unfinished signature";
-}
-
-impl Record for SignatureRecord {
-    const TABLE: Table = Table::Signatures;
-    const NAME: &'static str = "threshold signature";
-}
-
-impl Record for SlotRecord {
-    const TABLE: Table = Table::SignerSlots;
-    const NAME: &'static str = "slot of a signer";
-}
-
-impl Record for InvalidShareRecord {
-    const TABLE: Table = Table::InvalidShares;
-    const NAME: &'static str = "invalid share of a signature";
-}
+record!(SigningRecord in Signings, "unfinished signature", key::signature(id: SignatureId));
+record!(SignatureRecord in Signatures, "threshold signature", key::signature(id: SignatureId));
+record!(SlotRecord in SignerSlots, "slot of a signer", key::slot(signer: &'a Digest, slot: &'a [u8]));
+record!(InvalidShareRecord in InvalidShares, "invalid share of a signature", key::kid(kid: &'a Kid));

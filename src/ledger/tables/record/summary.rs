@@ -10,8 +10,7 @@ use aegis_crypto::{Kid, PublicKey};
 use serde::{Deserialize, Serialize};
 
 use super::agent::registered_key;
-use super::{AgentRecord, Record, Report, Stake};
-use crate::tables::table::Table;
+use super::{AgentRecord, Report, Stake, key, record};
 use crate::types::ids::{AgentId, AgentNo, Name};
 use crate::types::kinds::{Role, Standing};
 use crate::types::number::Ppb;
@@ -47,10 +46,7 @@ struct RareAttributes {
     stake: Option<Stake>,
 }
 
-impl Record for AgentSummary {
-    const TABLE: Table = Table::AgentSummaries;
-    const NAME: &'static str = "agent summary";
-}
+record!(AgentSummary in AgentSummaries, "agent summary", key::agent(id: &'a AgentId));
 
 impl From<&AgentRecord> for AgentSummary {
     fn from(record: &AgentRecord) -> Self {

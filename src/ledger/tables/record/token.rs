@@ -4,11 +4,10 @@ use aegis_crypto::Digest;
 use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
-use super::Record;
+use super::{Record, key, record};
 use crate::tables::archive::ArchiveError;
-use crate::tables::table::Table;
 use crate::types::codec;
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::types::ids::{AgentId, LedgerTime, TokenNo};
 
 words! {
     /// The role of a token that does not belong to an agent. Each role includes the rights of the one before it.
@@ -73,8 +72,7 @@ enum StoredToken {
 }
 
 impl Record for TokenRecord {
-    const TABLE: Table = Table::Tokens;
-    const NAME: &'static str = "token record";
+    record!(in Tokens, "token record", key::token(no: TokenNo));
 
     fn encode(&self) -> Vec<u8> {
         let stored = match &self.grant {

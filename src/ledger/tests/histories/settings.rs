@@ -514,7 +514,7 @@ fn ballot(world: &World, voter: &AgentKeyNo, no: ProposalNo, choice: Choice, rea
 }
 
 fn settings_of(world: &World, no: ProposalNo) -> ProposalSettings {
-    let settings = <ProposalSettings as Record>::read(&world.tables, &key::proposal(no));
+    let settings = <ProposalSettings as Record>::read(&world.tables, no);
     settings.unwrap().unwrap_or_default()
 }
 

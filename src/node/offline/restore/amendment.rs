@@ -9,7 +9,7 @@ use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
     Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, LearnerRecord, Ledger, LedgerTime, Level,
-    LogIndex, OrderSeqRecord, Principal, Record as _, key, query,
+    LogIndex, OrderSeqRecord, Principal, Record as _, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use anyhow::{Context as _, Result, ensure};
@@ -89,19 +89,19 @@ impl Amendment<'_> {
         // A `seq` from the future would lock its key.
         for (key, seq) in found.used_seqs {
             let overlay = Overlay { base: archive, pending: &pending };
-            let known = OrderSeqRecord::read(&overlay, &key)?.map(|it| it.seq);
+            let known = OrderSeqRecord::read_row(&overlay, &key)?.map(|it| it.seq);
             let seq = seq.min(now_us);
             if known < Some(seq) {
-                pending.extend(vec![OrderSeqRecord { seq }.put(key)]);
+                pending.extend(vec![OrderSeqRecord { seq }.put_row(key)]);
             }
         }
 
         ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
         let mut core = ledger.core().clone();
         let roles = self.roles.iter().filter(|_| core.level.doubts_members());
-        pending.extend(roles.map(|(node, role)| role.put(key::number(*node))).collect());
+        pending.extend(roles.map(|(node, role)| role.put(*node)).collect());
         let last = core.skip_numbers(self.restores, self.greatest_number);
-        pending.extend(vec![core.put(Vec::new())]);
+        pending.extend(vec![core.put(())]);
         let amended = Overlay { base: archive, pending: &pending };
         let cancelled = proposals::open_in_meetings(&amended)?;
         let mut secret_votes = query::secret_votes(&amended)?;

@@ -2,7 +2,7 @@
 
 use aegis_ledger::{
     Archive, ArchiveError, BallotRetentionRecord, DEFAULT_SPACE, ERASURE_DELAY_S, ErasureNo, ErasureRecord,
-    ErasureState, ErasureSubject, LedgerTime, Record as _, RetentionRecord, SpaceId, SpaceRecord, key,
+    ErasureState, ErasureSubject, LedgerTime, Record as _, RetentionRecord, SpaceId, SpaceRecord,
 };
 
 use super::ended::number;
@@ -61,6 +61,6 @@ fn space_name(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<String, 
     let Some(id) = space else {
         return Ok(DEFAULT_SPACE.to_owned());
     };
-    let record = SpaceRecord::read(archive, &key::space(id))?;
+    let record = SpaceRecord::read(archive, id)?;
     Ok(record.map_or_else(|| id.to_string(), |space| space.name.to_string()))
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_ledger::{AuditEntry, Record as _, key, query};
+use aegis_ledger::{AuditEntry, Record as _, query};
 use aegis_simulation::cluster::{AGENTS, Cluster};
 use aegis_simulation::pretender::{LogRecord, Pretender};
 
@@ -73,7 +73,7 @@ impl Fork {
 }
 
 fn audit_entry(cluster: &Cluster, id: u64, number: u64) -> AuditEntry {
-    let read = with_store(cluster, id, |store| AuditEntry::read(&store.view(), &key::number(number)));
+    let read = with_store(cluster, id, |store| AuditEntry::read(&store.view(), number));
     read.unwrap().unwrap()
 }
 
@@ -82,7 +82,7 @@ fn forge(cluster: &Cluster, number: u64, entry: &AuditEntry) -> AuditEntry {
     let before = audit_entry(cluster, 1, number);
     with_store(cluster, 1, |store| {
         let applied = store.read_applied().unwrap().unwrap();
-        store.commit_state(&[entry.put(key::number(number))], &applied).unwrap();
+        store.commit_state(&[entry.put(number)], &applied).unwrap();
     });
     before
 }

@@ -43,10 +43,10 @@ fn lower_quorum(cluster: &mut Cluster, id: u64) {
     cluster.invariants.add_liar(id);
     with_store(cluster, id, |store| {
         let row = key::proposal(ProposalNo(1));
-        let mut record = ProposalRecord::read(&store.view(), &row).unwrap().unwrap();
+        let mut record = ProposalRecord::read_row(&store.view(), &row).unwrap().unwrap();
         record.frozen.as_mut().unwrap().quorum_required = 1;
         let applied = store.read_applied().unwrap().unwrap();
-        store.commit_state(&[record.put(row)], &applied).unwrap();
+        store.commit_state(&[record.put_row(row)], &applied).unwrap();
     });
 }
 

@@ -158,7 +158,7 @@ impl Group {
     }
 
     pub fn records(&self) -> Vec<ProposalRecord> {
-        let read = |no| ProposalRecord::read(&self.world.tables, &key::proposal(ProposalNo(no))).unwrap().unwrap();
+        let read = |no| ProposalRecord::read(&self.world.tables, ProposalNo(no)).unwrap().unwrap();
         (1..=self.world.ledger.core().proposals).map(read).collect()
     }
 

@@ -185,7 +185,7 @@ impl Group {
         for member in self.everybody() {
             let accuracy = Ppb(random.choice([0, 100_000_000, 500_000_000, 1_000_000_000]).unwrap());
             let conduct = ConductRecord { accuracy, since: LedgerTime(self.world.now), ..ConductRecord::default() };
-            self.world.tables.write(vec![conduct.put(key::agent_no(AgentNo(member)))]);
+            self.world.tables.write(vec![conduct.put(AgentNo(member))]);
             self.story.push(format!("a{member} has the accuracy {accuracy}"));
         }
         self.world.ledger = Ledger::load(&self.world.tables, &self.world.genesis).unwrap();

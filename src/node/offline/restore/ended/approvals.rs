@@ -86,7 +86,7 @@ fn compare_rule(
             None => format!("{name}, which needs {} of {}", restored.need, list(&restored.groups)),
         };
         let key = key::approval_rule(restored.space.as_ref(), &restored.rule, restored.version);
-        found.rows.push(RepeatedRow { what, change: restored.put(key) });
+        found.rows.push(RepeatedRow { what, change: restored.put_row(key) });
     }
     if after.ended_at.is_none() && !restored.is_some_and(|it| has_same_terms(&it, after)) {
         let veto = if after.veto { " --veto" } else { "" };
@@ -184,7 +184,7 @@ fn compare_tiers(
         }
         sets.retain(|set| set.name != later.name);
         sets.insert(place.unwrap_or_else(|at| at), later);
-        let change = TiersRecord(sets.clone()).put(key::of_space(id));
+        let change = TiersRecord(sets.clone()).put(id);
         found.rows.push(RepeatedRow { what, change });
     }
     Ok(())

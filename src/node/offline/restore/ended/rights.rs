@@ -23,7 +23,7 @@ const FAR_FUTURE: LedgerTime = LedgerTime(u64::MAX - 1);
 pub(super) fn compare(states: States<'_>, core: &CoreRecord, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     let States { before, after } = states;
     for token in valid_tokens(before, core)? {
-        let later = TokenRecord::read(after, &key::token(token))?;
+        let later = TokenRecord::read(after, token)?;
         if later.is_some_and(|later| later.revoked_at.is_some()) {
             found.endings.push(end_token(token));
         }
@@ -102,7 +102,7 @@ fn end_delegation(key: Vec<u8>, mut delegation: DelegationRecord, end: LedgerTim
     }
     delegation.until = Some(end);
     let name = delegation_name(&delegation);
-    RepeatedRow { what: format!("{name}, which ends at {}", end.rfc3339()), change: delegation.put(key) }
+    RepeatedRow { what: format!("{name}, which ends at {}", end.rfc3339()), change: delegation.put_row(key) }
 }
 
 pub(super) fn end_key(agent: &AgentId, kid: Kid) -> EndedRight {
@@ -143,12 +143,12 @@ pub(in crate::offline::restore) fn without_group(
     act: &LeaveGroup,
 ) -> Result<Vec<Change>, ArchiveError> {
     let (key, mut changes) = (key::agent(&act.agent), Vec::new());
-    if let Some(mut agent) = AgentRecord::read(archive, &key)? {
+    if let Some(mut agent) = AgentRecord::read_row(archive, &key)? {
         agent.groups.remove(&act.group);
         if archive.get(AgentSummary::TABLE, &key)?.is_some() {
-            changes.push(AgentSummary::from(&agent).put(key.clone()));
+            changes.push(AgentSummary::from(&agent).put_row(key.clone()));
         }
-        changes.push(agent.put(key));
+        changes.push(agent.put_row(key));
     }
     Ok(changes)
 }
