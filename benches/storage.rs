@@ -4,12 +4,14 @@
 
 #![allow(clippy::unwrap_used)]
 
+use std::fs::File;
 use std::hint::black_box;
+use std::io::BufWriter;
 use std::sync::mpsc;
 
 use aegis_crypto::Digest;
 use aegis_ledger::{Change, Table};
-use aegis_storage::{Applied, Identity, LogRecord, Store, StoreOptions, save_atomic, verify};
+use aegis_storage::{Applied, Identity, LogRecord, Store, StoreOptions, verify, write_snapshot};
 use bytes::Bytes;
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use tempfile::TempDir;
@@ -114,7 +116,9 @@ fn snapshot(criterion: &mut Criterion) {
     group.sample_size(10);
     group.throughput(Throughput::Elements(RECORDS));
     group.bench_function("view", |bencher| bencher.iter(|| black_box(source.view())));
-    group.bench_function("save", |bencher| bencher.iter(|| save_atomic(&source.view(), &file).unwrap()));
+    group.bench_function("save", |bencher| {
+        bencher.iter(|| write_snapshot(&source.view(), &mut BufWriter::new(File::create(&file).unwrap())).unwrap())
+    });
     group.bench_function("verify", |bencher| bencher.iter(|| verify(&file).unwrap()));
     group.bench_function("install", |bencher| bencher.iter(|| target.install(&file).unwrap()));
     group.finish();

@@ -99,7 +99,7 @@ pub use replace::{DataReplacement, has_data, is_in_use, replaced_folders};
 pub use snapshot::{
     BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir, SnapshotFile, SnapshotHeader,
     SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord, TablesHasher, VerifiedSnapshot, restore,
-    save_atomic, tables_digest, verify, write_later_snapshot, write_snapshot,
+    tables_digest, verify, write_later_snapshot, write_snapshot,
 };
 pub use space::DiskSpace;
 pub use state::CommitError;

@@ -199,12 +199,8 @@ impl RaftNode {
         };
         let unfinished = UnfinishedWrites::default();
         let election_pause = ElectionPause::default();
-        let mut log = LogStore {
-            election_pause: election_pause.clone(),
-            unfinished: unfinished.clone(),
-            store: store.clone(),
-            observer: Arc::clone(&observer),
-        };
+        let mut log =
+            LogStore { election_pause: election_pause.clone(), unfinished: unfinished.clone(), store: store.clone() };
         let vote = log.read_vote().await.map_err(|error| StartError::Core { reason: error.to_string() })?;
         let won_term = vote.filter(|it| it.committed && it.leader_id.voted_for == id.get()).map(|it| it.leader_id.term);
         let core = Core::new(id.get(), config, network, log, machine)

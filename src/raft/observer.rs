@@ -5,11 +5,6 @@ use std::time::Duration;
 /// Receives measurements. The methods are called on hot paths and must not block. By default, they
 /// do nothing.
 pub trait Observer: Send + Sync + 'static {
-    /// Entries were written to the log in one append with `bytes` bytes of payload.
-    fn appended(&self, entries: usize, bytes: usize) {
-        let _ = (entries, bytes);
-    }
-
     /// A committed batch was applied and written, and the submitters have their results.
     fn applied(&self, entries: usize, took: Duration) {
         let _ = (entries, took);
@@ -27,11 +22,6 @@ pub trait Observer: Send + Sync + 'static {
 
     /// A snapshot was written to a file, for a follower.
     fn snapshot_written(&self, bytes: u64, took: Duration) {
-        let _ = (bytes, took);
-    }
-
-    /// A snapshot from the leader was installed.
-    fn snapshot_installed(&self, bytes: u64, took: Duration) {
         let _ = (bytes, took);
     }
 

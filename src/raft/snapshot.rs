@@ -188,7 +188,6 @@ impl Snapshots {
 
     /// Replaces the tables with those of a snapshot.
     pub(crate) async fn install(&self, meta: &SnapshotMetaOf<Types>, data: SnapshotData) -> io::Result<()> {
-        let began = Instant::now();
         // openraft installs only snapshots that a leader has sent.
         let SnapshotData::Received(file, installation) = data else {
             return Err(io::Error::other(OwnSnapshot));
@@ -207,7 +206,6 @@ impl Snapshots {
             return Err(io::Error::other(OtherPosition { expected, found }));
         }
         tracing::info!(index = info.header.applied.index, bytes, "snapshot installed");
-        self.observer.snapshot_installed(bytes, began.elapsed());
         Ok(())
     }
 }

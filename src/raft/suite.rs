@@ -110,7 +110,7 @@ impl StoreBuilder<Types, LogStore, Receiving, TempDir> for Builder {
         .await;
         let (machine, _) = machine.unwrap();
         let machine = Receiving { machine, snapshots, store: store.clone() };
-        let log = LogStore { store, observer, unfinished: Default::default(), election_pause: Default::default() };
+        let log = LogStore { store, unfinished: Default::default(), election_pause: Default::default() };
         Ok((dir, log, machine))
     }
 }

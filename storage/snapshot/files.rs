@@ -30,23 +30,9 @@ const WRITE_BUFFER_BYTES: usize = 256 << 10;
 /// log.
 const SYNC_STEP_BYTES: usize = 8 << 20;
 
-/// Saves the snapshot of a view at `path`. The snapshot is written to a temporary file in the same folder, synced, and
-/// then renamed, so `path` never has an incomplete file. An existing file is replaced.
-pub fn save_atomic(view: &StoreView, path: &Path) -> Result<SnapshotInfo, SaveError> {
-    let (temporary, info) = save_beside(view, parent(path), None)?;
-    temporary.persist(path).map_err(|error| error.error)?;
-    sync_dir(parent(path))?;
-    Ok(info)
-}
-
-/// Writes and syncs a temporary file in `dir`. In a node's `folder`, this counts the bytes, and fails if the free space
-/// falls below the configured minimum.
-fn save_beside(
-    view: &StoreView,
-    dir: &Path,
-    folder: Option<&DirInner>,
-) -> Result<(tempfile::NamedTempFile, SnapshotInfo), SaveError> {
-    let temporary = tempfile::Builder::new().prefix(".").suffix(TEMPORARY_SUFFIX).tempfile_in(dir)?;
+/// Writes and syncs a temporary file. Fails if the free space falls below the configured minimum.
+fn save_beside(view: &StoreView, folder: &DirInner) -> Result<(tempfile::NamedTempFile, SnapshotInfo), SaveError> {
+    let temporary = tempfile::Builder::new().prefix(".").suffix(TEMPORARY_SUFFIX).tempfile_in(&folder.path)?;
     let sink = SteppedSync { file: temporary.as_file(), unsynced: 0, folder };
     sink.check_space()?;
     let mut buffered = BufWriter::with_capacity(WRITE_BUFFER_BYTES, sink);
@@ -59,26 +45,25 @@ fn save_beside(
 struct SteppedSync<'a> {
     file: &'a File,
     unsynced: usize,
-    folder: Option<&'a DirInner>,
+    folder: &'a DirInner,
 }
 
 impl SteppedSync<'_> {
     fn check_space(&self) -> io::Result<()> {
-        match self.folder {
-            Some(folder) if folder.space.space()?.below_floor => {
-                Err(io::Error::new(io::ErrorKind::StorageFull, "the free disk space is below the configured minimum"))
-            }
-            _ => Ok(()),
+        if self.folder.space.space()?.below_floor {
+            return Err(io::Error::new(
+                io::ErrorKind::StorageFull,
+                "the free disk space is below the configured minimum",
+            ));
         }
+        Ok(())
     }
 }
 
 impl Write for SteppedSync<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let written = self.file.write(bytes)?;
-        if let Some(folder) = self.folder {
-            folder.bytes_saved.fetch_add(written as u64, Ordering::Relaxed);
-        }
+        self.folder.bytes_saved.fetch_add(written as u64, Ordering::Relaxed);
         self.unsynced += written;
         if self.unsynced >= SYNC_STEP_BYTES {
             self.file.sync_data()?;
@@ -179,7 +164,7 @@ impl SnapshotDir {
     /// Saves the snapshot of a view, and removes the oldest snapshots. Fails if the free space falls below the
     /// configured minimum.
     pub fn save(&self, view: &StoreView) -> Result<(SnapshotFile, SnapshotInfo), SaveError> {
-        let (temporary, info) = save_beside(view, &self.inner.path, Some(&self.inner))?;
+        let (temporary, info) = save_beside(view, &self.inner)?;
         let file = self.file_of(&info);
         temporary.persist(&file.path).map_err(|error| error.error)?;
         self.added(&file)?;

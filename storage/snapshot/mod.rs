@@ -53,7 +53,7 @@ use aegis_ledger::{ArchiveError, Table};
 pub use decode::{Chunk, SnapshotReader, SnapshotRecord};
 pub use digest::{TablesHasher, tables_digest};
 pub use encode::{SaveError, write_later_snapshot, write_snapshot};
-pub use files::{SnapshotDir, SnapshotFile, save_atomic, verify};
+pub use files::{SnapshotDir, SnapshotFile, verify};
 pub use install::InstallError;
 pub use receive::{ReceiveError, SnapshotReceiver, VerifiedSnapshot};
 pub use restore::{RestoreError, restore};

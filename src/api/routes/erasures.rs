@@ -71,10 +71,6 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 pub(crate) async fn rules(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let rules = query::retention_rules(&*view.archive)?.into_iter().map(RetentionRule::from).collect();
-    let mut ballots = Vec::new();
-    BallotRetentionRecord::each(&*view.archive, &[], None, |_, retention| {
-        ballots.push(retention.into());
-        Ok(())
-    })?;
+    let ballots = BallotRetentionRecord::all(&*view.archive)?.into_iter().map(Into::into).collect();
     Ok(Reply::json(&RetentionRuleList { rules, ballots }).at(view.index))
 }

@@ -10,7 +10,7 @@ use crate::cache::AdviceCache;
 use crate::changes::{last_approved, request_changes};
 use crate::history::{ComparedProposal, SpaceHistory, newest_records, records_before, space_of};
 use crate::numbers::count;
-use crate::open_vote::{ForecastSubject, ReaderPart, has_voted, quality};
+use crate::open_vote::{ForecastSubject, ReaderPart, quality};
 use crate::past_votes::past_votes;
 use crate::precedents::{PRECEDENTS_MAX, Rollbacks, precedent, similar};
 use crate::warnings::WarningChecks;
@@ -96,7 +96,7 @@ impl Adviser<'_> {
             return Ok(ReaderPart::Unknown);
         }
         let is_elector = query::elector(self.archive, self.genesis, record.no, reader)?.is_ok();
-        if is_elector && !has_voted(self.archive, record, reader)? {
+        if is_elector && !query::has_voted(self.archive, reader, record)? {
             Ok(ReaderPart::Awaited)
         } else {
             Ok(ReaderPart::Done)

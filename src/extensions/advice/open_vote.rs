@@ -121,7 +121,7 @@ impl ForecastSubject<'_> {
             let is_usual = votes_of.get(id).is_some_and(|votes| *votes >= USUAL_MIN);
             if is_usual
                 && !voters.contains(id)
-                && (is_complete || !has_voted(self.archive, &self.view.record, id)?)
+                && (is_complete || !query::has_voted(self.archive, id, &self.view.record)?)
                 && may_vote(self.archive, id)?
             {
                 missing.push(id.clone());
@@ -140,11 +140,4 @@ impl ForecastSubject<'_> {
 fn may_vote(archive: &dyn Archive, id: &AgentId) -> Result<bool, ArchiveError> {
     let agent = query::agent(archive, id)?;
     Ok(agent.is_some_and(|agent| agent.standing.may_vote() && agent.role != Role::Reader))
-}
-
-/// Returns true if an agent has a ballot in the present round.
-pub(crate) fn has_voted(archive: &dyn Archive, record: &ProposalRecord, voter: &AgentId) -> Result<bool, ArchiveError> {
-    let before_round = VoteId { proposal: record.no, number: record.earlier_ballots };
-    let ballots = query::voter_ballots(archive, voter, Some(record.no), Some(before_round), 1)?;
-    Ok(!ballots.items.is_empty())
 }

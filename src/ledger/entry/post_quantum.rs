@@ -244,13 +244,7 @@ pub fn post_quantum_keys(archive: &dyn Archive) -> Result<Option<PostQuantumKeys
 
 /// Returns the lists of an epoch as signed notes. The one with the most keys is the last.
 pub fn key_lists(archive: &dyn Archive, epoch: u64) -> Result<Vec<String>, ArchiveError> {
-    let (first, mut lists) = (key::number(epoch), Vec::new());
-    let end = key::after_prefix(&first);
-    KeyListRecord::each(archive, &first, end.as_deref(), |_, record| {
-        lists.push(record.0);
-        Ok(())
-    })?;
-    Ok(lists)
+    Ok(KeyListRecord::with_prefix(archive, &key::number(epoch))?.into_iter().map(|record| record.0).collect())
 }
 
 #[cfg(test)]

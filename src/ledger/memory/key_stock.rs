@@ -32,11 +32,7 @@ pub(crate) fn is_true(value: &Scalar) -> bool {
 impl KeyStock {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let setting = SettingRecord::<Scalar>::read(archive, SECRET_BALLOTS_PARAMETER)?;
-        let mut keys = BTreeMap::new();
-        JointKeyRecord::each(archive, &[], None, |_, joint_key| {
-            keys.insert(joint_key.id.number, joint_key);
-            Ok(())
-        })?;
+        let keys = JointKeyRecord::all(archive)?.into_iter().map(|it| (it.id.number, it)).collect();
         Ok(Self {
             parameter: setting.map(|setting| is_true(&setting.value)),
             queue: KeyQueueRecord::read(archive, ())?.unwrap_or_default(),

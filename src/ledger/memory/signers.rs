@@ -47,10 +47,7 @@ pub(crate) struct Signers {
 impl Signers {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut signers = Self::read_settings(archive)?;
-        SigningRecord::each(archive, &[], None, |_, signing| {
-            signers.unfinished.insert(signing.id, signing.started_at);
-            Ok(())
-        })?;
+        signers.unfinished.extend(SigningRecord::all(archive)?.into_iter().map(|it| (it.id, it.started_at)));
         Ok(signers)
     }
 

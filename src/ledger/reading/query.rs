@@ -113,7 +113,7 @@ pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
 pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots, space_deletion};
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
 pub use elector::{
-    ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after, open_votes,
+    ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after, has_voted, open_votes,
 };
 pub use events::{EventsPage, event_number, events, events_for};
 pub use first_ballot::is_first_ballot;
@@ -122,7 +122,7 @@ pub use governance::{
     effectiveness, policies, settings,
 };
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
-pub use inclusion::{BallotVerifier, Inclusion, has_voted, inclusion};
+pub use inclusion::{BallotVerifier, Inclusion, inclusion};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
 pub use log::{AuditVerdict, audit, verify_audit};

@@ -62,13 +62,7 @@ impl Operation for AllowSigners {
 
 /// Returns the signers of a space, sorted by name.
 pub fn signers(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<Vec<SignerRecord>, ArchiveError> {
-    let (prefix, mut signers) = (key::of_space(space), Vec::new());
-    let end = key::after_prefix(&prefix);
-    SignerRecord::each(archive, &prefix, end.as_deref(), |_, signer| {
-        signers.extend(Some(signer).filter(|signer| !signer.is_ended));
-        Ok(())
-    })?;
-    Ok(signers)
+    Ok(SignerRecord::with_prefix(archive, &key::of_space(space))?.into_iter().filter(|it| !it.is_ended).collect())
 }
 
 /// Fails unless the space can get a new signer with this name.

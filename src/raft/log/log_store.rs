@@ -19,7 +19,6 @@ use tokio::time::Instant;
 use crate::election_pause::ElectionPause;
 use crate::log::disk;
 use crate::log::stall::UnfinishedWrites;
-use crate::observer::Observer;
 use crate::types::{LogId, RaftEntry, RaftVote, Types};
 use crate::wire::BATCH_BYTES_MAX;
 
@@ -27,7 +26,6 @@ use crate::wire::BATCH_BYTES_MAX;
 #[derive(Clone)]
 pub(crate) struct LogStore {
     pub(crate) store: Store,
-    pub(crate) observer: Arc<dyn Observer>,
     pub(crate) unfinished: UnfinishedWrites,
     pub(crate) election_pause: ElectionPause,
 }
@@ -164,7 +162,6 @@ impl RaftLogStorage<Types> for LogStore {
         I::IntoIter: OptionalSend,
     {
         let records: Vec<_> = entries.into_iter().map(|entry| disk::encode_entry(&entry)).collect();
-        self.observer.appended(records.len(), records.iter().map(|record| record.payload.len()).sum());
         let unfinished = self.unfinished.begin();
         let done = Box::new(move |result: Result<(), _>| {
             drop(unfinished);

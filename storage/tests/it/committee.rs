@@ -12,12 +12,12 @@ use aegis_ledger::Table;
 use aegis_storage::{
     COMMITTEE_BATCH_BYTES_MAX, COMMITTEE_CHANGES_MAX, COMMITTEE_KEY_BYTES_MAX, COMMITTEE_VALUE_BYTES_MAX,
     CommitteeReadError, CommitteeWrite, CommitteeWriteError, EXIT_CODE, Identity, OpenError, Stopped, Store,
-    StoreOptions, restore, save_atomic,
+    StoreOptions, restore,
 };
 use bytes::Bytes;
 
 use crate::support::{
-    DataFolder, HeldWriter, append, applied, committee, flip, forget, identity, keep, put, read_all, records,
+    DataFolder, HeldWriter, append, applied, committee, flip, forget, identity, keep, put, read_all, records, save,
     save_vote, unchanged, write_committee,
 };
 
@@ -239,9 +239,9 @@ fn snapshots_neither_contain_nor_replace_committee_records() {
     append(&store, records(0..10));
     store.commit_state(&[put(Table::Core, b"k", b"v")], &applied(9)).unwrap();
     let path = source.beside("state.snapshot");
-    let without = save_atomic(&store.view(), &path).unwrap();
+    let without = save(&store, &path);
     write_committee(&store, vec![keep("source", "1")]);
-    let with = save_atomic(&store.view(), &path).unwrap();
+    let with = save(&store, &path);
     assert_eq!(with, without);
 
     let folder = DataFolder::new();

@@ -8,12 +8,14 @@ use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Change, Table};
 use aegis_storage::{
     Applied, BadSnapshot, CreateError, Identity, InstallError, OpenError, RestoreError, SaveError, SnapshotInfo,
-    SnapshotReader, Store, restore, save_atomic, verify,
+    SnapshotReader, Store, restore, verify,
 };
 use bytes::Bytes;
 use sha2::{Digest as _, Sha256};
 
-use crate::support::{DataFolder, append, applied, delete, dump, flip, identity, put, read_all, records, unchanged};
+use crate::support::{
+    DataFolder, append, applied, delete, dump, flip, identity, put, read_all, records, save, unchanged,
+};
 
 fn sample_changes() -> Vec<Change> {
     Table::ALL
@@ -37,7 +39,7 @@ fn check(bytes: &[u8]) -> Result<SnapshotInfo, BadSnapshot> {
 
 fn saved(folder: &DataFolder, store: &Store) -> (PathBuf, Vec<u8>, SnapshotInfo) {
     let path = folder.beside("state.snapshot");
-    let info = save_atomic(&store.view(), &path).unwrap();
+    let info = save(store, &path);
     let bytes = fs::read(&path).unwrap();
     (path, bytes, info)
 }
@@ -193,11 +195,9 @@ fn a_long_snapshot_is_read_in_chunks() {
 #[test]
 fn an_empty_state_cannot_be_saved() {
     let folder = DataFolder::new();
-    let path = folder.beside("empty.snapshot");
-    let outcome = save_atomic(&folder.open().view(), &path);
-    assert!(matches!(outcome, Err(SaveError::NothingApplied)));
-    assert!(!path.exists());
-    assert_eq!(fs::read_dir(path.parent().unwrap()).unwrap().count(), 1, "a temporary file was left");
+    let store = folder.open();
+    assert!(matches!(store.snapshots().save(&store.view()), Err(SaveError::NothingApplied)));
+    assert!(store.snapshots().list().unwrap().is_empty());
 }
 
 /// Builds snapshots with any content, but with correct checksums and a correct digest.

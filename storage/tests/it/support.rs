@@ -295,3 +295,10 @@ pub(crate) fn dump(archive: &dyn Archive) -> Vec<(Table, Vec<u8>, Vec<u8>)> {
 pub(crate) fn read_all(store: &Store) -> Vec<LogRecord> {
     store.read_log(0..u64::MAX, usize::MAX).unwrap()
 }
+
+/// Saves a snapshot, and moves it to `path`.
+pub(crate) fn save(store: &Store, path: &Path) -> aegis_storage::SnapshotInfo {
+    let (file, info) = store.snapshots().save(&store.view()).unwrap();
+    fs::rename(file.path, path).unwrap();
+    info
+}

@@ -16,10 +16,7 @@ pub(crate) struct BallotRules {
 impl BallotRules {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut all = Self::default();
-        BallotRetentionRecord::each(archive, &[], None, |_, retention| {
-            all.insert(retention);
-            Ok(())
-        })?;
+        BallotRetentionRecord::all(archive)?.into_iter().for_each(|retention| all.insert(retention));
         Ok(all)
     }
 

@@ -216,10 +216,7 @@ impl Erasures {
             all.index(all.last, record);
             Ok(())
         })?;
-        RetentionRecord::each(archive, &[], None, |_, rule| {
-            drop(all.rules.insert((rule.space.clone(), rule.category), rule));
-            Ok(())
-        })?;
+        all.rules.extend(RetentionRecord::all(archive)?.into_iter().map(|it| ((it.space.clone(), it.category), it)));
         Ok(all)
     }
 

@@ -55,10 +55,7 @@ impl Policies {
     pub fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut policies = Self::initial();
         // The versions of a policy are in ascending order, so the newest one comes last.
-        PolicyRecord::each(archive, &[], None, |_, record| {
-            policies.newest.insert(record.policy.name.clone(), record);
-            Ok(())
-        })?;
+        policies.newest.extend(PolicyRecord::all(archive)?.into_iter().map(|it| (it.policy.name.clone(), it)));
         for category in Category::ALL {
             if let Some(record) = CategoryRecord::read(archive, category)? {
                 policies.categories.insert(category, record.policy);

@@ -123,12 +123,7 @@ pub(crate) struct Spaces(BTreeMap<SpaceId, SpaceRecord>);
 
 impl Spaces {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
-        let mut all = BTreeMap::new();
-        SpaceRecord::each(archive, &[], None, |_, space| {
-            all.insert(space.id.clone(), space);
-            Ok(())
-        })?;
-        Ok(Self(all))
+        Ok(Self(SpaceRecord::all(archive)?.into_iter().map(|space| (space.id.clone(), space)).collect()))
     }
 
     pub(crate) fn is_empty(&self) -> bool {

@@ -29,10 +29,7 @@ pub fn decisions_without_ballots(archive: &dyn Archive, reader: &ReadAccess) -> 
                 ballot_retention(archive, space.as_ref())?.into_iter().for_each(&mut add);
             }
         }
-        None => BallotRetentionRecord::each(archive, &[], None, |_, retention| {
-            add(retention);
-            Ok(())
-        })?,
+        None => BallotRetentionRecord::all(archive)?.into_iter().for_each(add),
     }
     Ok(count)
 }

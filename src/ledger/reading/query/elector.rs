@@ -78,7 +78,7 @@ fn delegate_of(
         };
         let agent = agent(view.archive, &delegate.id)?.map(|it| AgentSummary::from(&it));
         let may_vote = agent.is_some_and(|it| it.departure_cause().is_none() && check_standing(&it, frozen).is_ok());
-        if may_vote || has_voted(view.archive, proposal, &delegate.id)? {
+        if may_vote || has_voted(view.archive, &delegate.id, proposal)? {
             return Ok(Some(delegate.id));
         }
         next = delegate.delegate;
@@ -86,11 +86,8 @@ fn delegate_of(
     Ok(None)
 }
 
-pub(super) fn has_voted(
-    archive: &dyn Archive,
-    proposal: &ProposalRecord,
-    voter: &AgentId,
-) -> Result<bool, ArchiveError> {
+/// Returns true if a voter has a ballot in the present round of a vote.
+pub fn has_voted(archive: &dyn Archive, voter: &AgentId, proposal: &ProposalRecord) -> Result<bool, ArchiveError> {
     let first = VoteId { proposal: proposal.no, number: proposal.earlier_ballots.saturating_add(1) };
     let (from, own) = (key::voter_vote(voter, first), key::voter_proposal(voter, proposal.no));
     Ok(!Transaction::reading(archive).rows(Table::VotesByVoter, &from, &own)?.is_empty())

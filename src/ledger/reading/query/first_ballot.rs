@@ -41,5 +41,5 @@ pub fn is_first_ballot(
         && ballot.check_justification(reason).is_ok()
         && groups.admit(&AgentSummary::from(&agent))
         && can_vote_with(archive, &record, ballot, now)?
-        && !has_voted(archive, &record, voter)?)
+        && !has_voted(archive, voter, &record)?)
 }

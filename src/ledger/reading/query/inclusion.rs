@@ -157,11 +157,6 @@ fn castable(ballot: &CheckedBallot, now: LedgerTime) -> Inclusion {
     }
 }
 
-/// Returns true if a voter has a ballot in the present round of a vote.
-pub fn has_voted(archive: &dyn Archive, voter: &AgentId, record: &ProposalRecord) -> Result<bool, ArchiveError> {
-    Ok(newest_ballot(archive, voter, record)?.is_some())
-}
-
 /// Returns how often the voter has replaced its ballot in the present round.
 fn replacements(archive: &dyn Archive, voter: &AgentId, record: &ProposalRecord) -> Result<usize, ArchiveError> {
     let (first, end) = present_round(voter, record);

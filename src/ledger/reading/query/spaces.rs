@@ -77,11 +77,8 @@ impl SpaceNames {
         let names_given = u64::from(core.spaces).saturating_add(core.spaces_renamed.into());
         let mut known = self.0.lock();
         if known.names_given < names_given {
-            let mut ids = BTreeMap::new();
-            SpaceRecord::each(archive, &[], None, |_, space| {
-                ids.extend((!space.is_deleted).then_some((space.name, space.id)));
-                Ok(())
-            })?;
+            let spaces = SpaceRecord::all(archive)?.into_iter().filter(|space| !space.is_deleted);
+            let ids = spaces.map(|space| (space.name, space.id)).collect();
             *known = CachedNames { ids, names_given };
         }
         Ok(())

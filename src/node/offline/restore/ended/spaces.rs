@@ -36,10 +36,7 @@ impl SpaceName {
 
 pub(super) fn names_of_spaces(archive: &dyn Archive) -> Result<BTreeMap<Option<SpaceId>, SpaceName>, ArchiveError> {
     let mut names = BTreeMap::from([(None, SpaceName(None))]);
-    SpaceRecord::each(archive, &[], None, |_, space| {
-        names.insert(Some(space.id), SpaceName(Some(space.name)));
-        Ok(())
-    })?;
+    names.extend(SpaceRecord::all(archive)?.into_iter().map(|it| (Some(it.id), SpaceName(Some(it.name)))));
     Ok(names)
 }
 
