@@ -103,13 +103,7 @@ impl Ledger {
             self.restart_deletions(&mut tx);
             self.suspend_joint_keys(&mut tx)?;
         }
-        self.advance_deciders(&mut tx);
-        self.settle(&mut tx)?;
-        self.delete_removed_guests(&mut tx, 1)?;
-        self.tend_joint_keys(&mut tx)?;
-        self.signers.give_up_expired(&mut tx);
-        self.close_due(&mut tx)?;
-        self.tend_texts(&mut tx)?;
+        self.take_automatic_steps(&mut tx)?;
         let answer = match self.stored_answer(&tx, &entry.principal, entry.request.as_ref())? {
             Some(answer) => answer,
             None => self.carry_out(&mut tx, entry, prepared)?,
@@ -236,21 +230,6 @@ impl Ledger {
         }
     }
 
-    /// Moves old reasons, applies retention rules, and carries out orders. Closings come first, since they compare the reasons
-    /// of their voters.
-    fn tend_texts(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
-        if self.core.level.erases_texts() && !self.is_unsettled() && !self.move_reasons(tx)? {
-            self.apply_retention(tx)?;
-            self.apply_ballot_rule(tx)?;
-            match self.erasures.due(tx.time) {
-                Some((no, order)) if order.subject.is_deletion() => self.delete_due(tx, no, order)?,
-                Some((no, order)) => self.erase_due(tx, no, order)?,
-                None => {}
-            }
-        }
-        Ok(())
-    }
-
     /// Begins a new incarnation after a restore. The audit entry covers the head of the snapshot's audit log.
     fn restored(&mut self, tx: &mut Transaction<'_>, principal: &Principal, incarnation: u64) -> CommandResult {
         let is_restored = self.core.awaits_incarnation || !self.core.level.marks_restored_tables();
@@ -329,35 +308,6 @@ impl Ledger {
 
     pub const fn core(&self) -> &CoreRecord {
         &self.core
-    }
-
-    /// Returns the time of the next automatic step, at which the leader must add a tick to the log.
-    pub fn next_due(&self) -> Option<LedgerTime> {
-        if self.is_unsettled() || self.erasures.moved.is_some() || self.is_filling_index() {
-            return Some(self.core.time);
-        }
-        let proposal = self.agenda.first_due().map(|(due, _)| due);
-        let due = proposal.into_iter().chain(self.next_deciders_at()).chain(self.next_key_step_at());
-        let due = due.chain(self.signers.next_expiry(self.core.time));
-        due.chain(self.erasures.next_at()).min()
-    }
-
-    /// Returns true if an entry with this timestamp would begin with automatic steps.
-    pub fn is_due(&self, stamp: LedgerTime) -> bool {
-        let time = self.core.time.max(stamp);
-        self.is_unsettled()
-            || self.first_due(time).is_some()
-            || self.next_deciders_at().is_some_and(|from| from < time)
-            || self.erasures.moved.is_some()
-            || self.is_filling_index()
-            || self.erasures.next_at().is_some_and(|due| due <= time)
-            || self.next_key_step_at().is_some_and(|due| due <= time)
-            || self.signers.next_expiry(time).is_some_and(|due| due <= time)
-    }
-
-    /// Returns true if the next log entry will begin by updating the conduct records of voters after closings.
-    pub fn is_unsettled(&self) -> bool {
-        !self.core.unsettled.is_empty() || !self.chores.is_empty()
     }
 
     /// The committee of the newest epoch. `None` if the cluster has no committee.

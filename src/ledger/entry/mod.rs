@@ -2,6 +2,7 @@
 
 pub mod acts;
 pub(crate) mod apply;
+mod automatic;
 pub(crate) mod closing;
 pub(crate) mod command;
 pub(crate) mod events;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use aegis_ledger::{Answer, Receipt};
+use aegis_ledger::{Answer, LedgerTime, Receipt};
 use aegis_testkit::World;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
@@ -90,6 +90,10 @@ pub fn check_model<M: Model>() {
                 let earlier = model.world().answers.len();
                 catch_unwind(AssertUnwindSafe(|| model.step(step)))
                     .map_err(|_| TestCaseError::fail(format!("step {position} fails: {step:?}")))?;
+                let ledger = &model.world().ledger;
+                if let Some(due) = ledger.next_due() {
+                    assert!(ledger.is_due(LedgerTime(due.0 + 1)), "nothing is due after {due:?}, at step {position}");
+                }
                 let kind = M::kind(step);
                 if !M::UNCOUNTED.contains(&kind.as_str()) {
                     expected.extend([true, false].map(|is_accepted| ending(&kind, is_accepted)));
