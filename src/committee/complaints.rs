@@ -33,7 +33,7 @@ pub(crate) struct Complaints {
 
 impl Complaints {
     /// Records the term of this node's leader, and forgets what is too old. It must be called regularly.
-    pub(crate) fn follow(&mut self, leader: Option<Leader>, now: Instant) {
+    pub(crate) fn follow_leader(&mut self, leader: Option<Leader>, now: Instant) {
         let is_recent = |at: Instant| now.saturating_duration_since(at) < LIFETIME;
         let term = leader.map(|leader| leader.term);
         self.received.retain(|_, complaint| is_recent(complaint.at));

@@ -74,13 +74,13 @@ impl Counts {
         if statement.outcome == Outcome::Sealed {
             let recount = count.recount.clone();
             self.by_proposal.insert(no, RoundCount { recount, ..count });
-            self.end(statement);
+            self.end_round(statement);
         }
         Ok(count.recount)
     }
 
     /// Drops the count of a round that a statement closes. A sealed round keeps it for its second closing.
-    pub(crate) fn end(&mut self, statement: &Statement) {
+    pub(crate) fn end_round(&mut self, statement: &Statement) {
         let Entry::Occupied(count) = self.by_proposal.entry(statement.proposal) else {
             return;
         };

@@ -165,7 +165,7 @@ impl LedgerFollower {
         let checked = match &waiting {
             Some(_) => self.check(archive, statement)?,
             None => {
-                self.counts.end(statement);
+                self.counts.end_round(statement);
                 Ok(())
             }
         };
@@ -198,7 +198,7 @@ impl LedgerFollower {
         statement: &Statement,
     ) -> Result<Result<(), UnconfirmedClosing>, ValidatorError> {
         if statement.voting.is_none() {
-            self.counts.end(statement);
+            self.counts.end_round(statement);
             return Ok(Ok(()));
         }
         let count = self.counts.complete(archive, statement)?;

@@ -184,7 +184,7 @@ impl ValidatorLoop {
 
     /// Runs until the node stops.
     pub(crate) fn run(mut self) -> Result<(), ValidatorError> {
-        self.behind_gate(|this| this.advance(Vec::new(), true))?;
+        self.behind_gate(|this| this.run_protocol(Vec::new(), true))?;
         loop {
             let batch = self.context.inbox.take(self.wake_at());
             if batch.stopping {
@@ -263,7 +263,7 @@ impl ValidatorLoop {
                 }
             }
         }
-        self.advance(inputs, batch.ledger_changed)
+        self.run_protocol(inputs, batch.ledger_changed)
     }
 
     fn count(&mut self, ballots: &[AcceptedBallot]) -> Result<(), ArchiveError> {
@@ -274,7 +274,7 @@ impl ValidatorLoop {
     }
 
     /// Runs the PBFT protocol until there is nothing left to do. Also reads the ledger whenever it may have changed.
-    fn advance(&mut self, mut inputs: Vec<Input>, ledger_changed: bool) -> Result<(), ValidatorError> {
+    fn run_protocol(&mut self, mut inputs: Vec<Input>, ledger_changed: bool) -> Result<(), ValidatorError> {
         let mut reads = ledger_changed;
         while reads || !inputs.is_empty() || !self.to_check.is_empty() {
             if std::mem::take(&mut reads) || !self.to_check.is_empty() {

@@ -45,7 +45,7 @@ const LATE_MAX: Duration = Duration::from_secs(90 * 86_400);
 
 /// The certificate and key for connections from clients.
 #[derive(Debug)]
-pub(crate) struct ApiCertificate {
+pub struct ApiCertificate {
     certificate: PathBuf,
     key: PathBuf,
     /// The files as they were when the node started.
@@ -55,14 +55,14 @@ pub(crate) struct ApiCertificate {
 }
 
 /// A certificate that was read and checked, but is not in use yet.
-pub(crate) struct LoadedCertificate {
+pub struct LoadedCertificate {
     key: Arc<CertifiedKey>,
     ends: SystemTime,
 }
 
 impl ApiCertificate {
     /// Reads the configured files. An expired certificate is accepted: without it, the node would serve nobody.
-    pub(crate) fn read(config: &Config) -> Result<Arc<Self>> {
+    pub fn read(config: &Config) -> Result<Arc<Self>> {
         let (api, peers) = (&config.api, &config.peers);
         let certificate = api.certificate.as_ref().unwrap_or(&peers.certificate);
         let key = api.key.as_ref().unwrap_or(&peers.key);
@@ -142,7 +142,7 @@ impl ApiCertificate {
     }
 
     /// Reads the files again, and checks that the certificate is valid now.
-    pub(crate) fn successor(&self) -> Result<LoadedCertificate> {
+    pub fn successor(&self) -> Result<LoadedCertificate> {
         let key = read(&self.certificate, &self.key, &self.provider)?;
         let validity = validity(&key, &self.certificate)?;
         self.check(&validity)?;
@@ -174,7 +174,7 @@ impl ApiCertificate {
 
     /// Reads the files again whenever they change. A certificate and its key may be replaced one after the other, so a
     /// pair that does not match is not an error yet.
-    pub(crate) async fn follow(self: Arc<Self>) {
+    pub(crate) async fn follow_files(self: Arc<Self>) {
         let mut files = self.files.clone();
         loop {
             match self.next_successor(&mut files).await {
@@ -219,7 +219,7 @@ pub fn follow_certificate(certificate: &Path, key: &Path, warn: fn(String)) -> R
 }
 
 /// Fails unless the certificate belongs to the key.
-pub(crate) fn check_pair(certificate: &Path, key: &Path) -> Result<()> {
+pub fn check_pair(certificate: &Path, key: &Path) -> Result<()> {
     ApiCertificate::at(certificate, key).map(drop)
 }
 

@@ -44,7 +44,7 @@ impl BackgroundTasks {
         tasks.clean_files(setup, replica);
         tasks.spawn(lost_files::watch(replica.store.clone()));
         tasks.replicate_drafts(replica, edge);
-        tasks.spawn(Arc::clone(&setup.api_certificate).follow());
+        tasks.spawn(Arc::clone(&setup.api_certificate).follow_files());
         tasks.spawn(metrics::watch(sampled));
         tasks.spawn(metrics::follow_reputations(Arc::clone(&replica.raft), replica.progress.reputations.clone()));
         tasks
@@ -79,7 +79,7 @@ impl BackgroundTasks {
             Arc::clone(&cluster.reports),
             replica.store.clone(),
         ));
-        self.spawn(Arc::clone(&cluster.levels).follow());
+        self.spawn(Arc::clone(&cluster.levels).follow_members());
         self.spawn(Arc::clone(&cluster.autopilot).run());
     }
 

@@ -11,7 +11,7 @@ use aegis_crypto::Digest;
 use super::encode::{SaveError, write_snapshot};
 use super::{BadSnapshot, SnapshotInfo, SnapshotReader};
 use crate::clean::CleanError;
-use crate::files::{parent, remove_if_present, sync_dir};
+use crate::files::{remove_if_present, sync_dir};
 use crate::options::StoreOptions;
 use crate::space::SpaceMonitor;
 use crate::view::StoreView;

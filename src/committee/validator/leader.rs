@@ -27,7 +27,7 @@ impl ValidatorLoop {
         let distrusted = self.context.distrust.nodes().len();
         self.context.observer.distrusts(distrusted);
         let report = self.context.recorder.leader();
-        self.complaints.follow(report.leader, now);
+        self.complaints.follow_leader(report.leader, now);
         for node in self.context.distrust.cleared_within(CLEARED_FOR) {
             self.complaints.forget(node);
             self.leader_monitor.forget(node.get());

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use aegis_answers::advice::{ForecastQuality, ForecastScore, Likelihood, NoForecast, OutcomeAdvice, TurnoutAdvice};
 use aegis_ledger::query::{self, ProposalView};
-use aegis_ledger::{AgentId, Archive, ArchiveError, Elector, FrozenTerms, LedgerTime, ProposalRecord, Role, VoteId};
+use aegis_ledger::{AgentId, Archive, ArchiveError, Elector, FrozenTerms, LedgerTime, ProposalRecord, Role};
 
 use crate::forecast::outcome::likelihood;
 use crate::forecast::turnout::TurnoutScenarios;

@@ -36,7 +36,7 @@ impl Ledger {
         let Some(request) = request else {
             return Ok(None);
         };
-        let Some(record) = RequestRecord::read(tx.archive, (principal, &request.key))? else {
+        let Some(record) = RequestRecord::read(tx.before, (principal, &request.key))? else {
             return Ok(None);
         };
         if record.expires() <= tx.time {
@@ -59,7 +59,7 @@ pub(crate) fn store_answer(
 ) -> Result<(), ArchiveError> {
     let mut expired = Vec::new();
     let end = key::number(tx.time.plus_ms(1).0);
-    tx.archive.scan(Table::RequestExpiry, &[], Some(&end), ScanOrder::Ascending, &mut |found, _| {
+    tx.before.scan(Table::RequestExpiry, &[], Some(&end), ScanOrder::Ascending, &mut |found, _| {
         expired.push(found.to_vec());
         if expired.len() < EXPIRIES_PER_REQUEST { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     })?;

@@ -22,7 +22,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, Record, SignerUse, Tally, key, record,
+    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, SignerUse, Tally, key, record,
 };
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
@@ -207,7 +207,7 @@ impl Ledger {
     }
 
     /// Starts what follows a final closing: another round, arbitration, or carrying out the decision.
-    pub(crate) fn follow(
+    pub(crate) fn follow_closing(
         &mut self,
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
@@ -215,7 +215,7 @@ impl Ledger {
         closing: &ClosingRecord,
         certified: bool,
     ) -> Result<(), ArchiveError> {
-        // `Ledger::end` sets `next_at` if ledger time was set back to before the opening of this round. The round is
+        // `end_proposal` sets `next_at` if ledger time was set back to before the opening of this round. The round is
         // then repeated.
         if record.next_at.is_some() {
             return self.begin_round(tx, record, ordinal, RoundCause::Replacement);
@@ -270,7 +270,7 @@ impl Ledger {
         tx.put(record.no, &record);
         if record.next_at.is_some() {
             let space = tx.space_of(record.no)?;
-            self.agenda.enter(tx, record, space);
+            self.agenda.add(tx, record, space);
         }
         Ok(())
     }
@@ -321,7 +321,7 @@ impl Ledger {
             self.apply_effect(tx, no, undo.effect)?;
             let payload = Digest::of(no.to_string());
             let space = tx.space_of(record.no)?;
-            self.chain(tx, "system", "compensation", payload, "ok", space);
+            self.add_audit_entry(tx, "system", "compensation", payload, "ok", space);
         }
         tx.put(no, &record);
         Ok(())
@@ -335,7 +335,7 @@ impl Ledger {
         };
         if self.core.level.records_executions() {
             let space = tx.space_of(record.no)?;
-            self.chain(tx, "system", "execution", record.digest, "ok", space);
+            self.add_audit_entry(tx, "system", "execution", record.digest, "ok", space);
         }
         if let Some(effect) = self.apply_effect(tx, no, effect)? {
             tx.put(no, &UndoRecord { effect });
@@ -344,7 +344,7 @@ impl Ledger {
     }
 
     /// Carries out the automatic step that is due for a proposal.
-    pub(crate) fn advance(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
+    pub(crate) fn advance_proposal(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<(), ArchiveError> {
         let Some(open) = self.agenda.remove_proposal(tx, no) else {
             return Ok(());
         };
@@ -435,7 +435,7 @@ impl Ledger {
             self.check_approvals_are_valid(tx, &record)?;
             let settings = tx.read::<ProposalSettings>(no)?;
             let space = tx.space_of(no)?;
-            check_required_rule(tx.archive, space.as_ref(), &settings.unwrap_or_default())?;
+            check_required_rule(tx.before, space.as_ref(), &settings.unwrap_or_default())?;
         }
         let until = record.executable_from();
         if tx.time < until || record.status == Status::Approved {
@@ -477,7 +477,7 @@ impl Ledger {
         }
         if self.committee.is_some() && ordinal < self.certified_from {
             electorate = self.only_attested(electorate);
-            let quorum = read_document(tx.archive, no)?.quorum;
+            let quorum = read_document(tx.before, no)?.quorum;
             frozen.set_electorate(&electorate, quorum);
             tx.put_electorate(no, &electorate.electors, self.core.level)?;
         }
@@ -503,7 +503,7 @@ impl Ledger {
             }
         }
         let space = tx.space_of(record.no)?;
-        self.agenda.enter(tx, record.clone(), space);
+        self.agenda.add(tx, record.clone(), space);
         self.keep_voting(tx, &mut record);
         self.use_key(tx, no, record.round, &frozen);
         let hides_answers = self.hides_answers(tx, no)?;

@@ -205,7 +205,7 @@ impl Transaction<'_> {
         agent: &AgentId,
     ) -> Result<bool, ArchiveError> {
         Ok(appeal.appellants.iter().any(|one| one.agent == *agent)
-            || self.archive.get(Table::FurtherAppellants, &key::appellant(no, agent))?.is_some())
+            || self.before.get(Table::FurtherAppellants, &key::appellant(no, agent))?.is_some())
     }
 
     /// Returns the number of all electors who have appealed.
@@ -261,7 +261,7 @@ impl Ledger {
         record.next_at = Some(until);
         self.move_to(tx, &mut record, Status::Appealed);
         let space = tx.space_of(record.no)?;
-        self.agenda.enter(tx, record, space);
+        self.agenda.add(tx, record, space);
         Ok(())
     }
 

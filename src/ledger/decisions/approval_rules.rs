@@ -210,7 +210,7 @@ impl Ledger {
         match &settings.rule {
             None => Ok(()),
             Some(named) if document.is_approval() => {
-                let has_tiers = !tiers_for(tx.archive, document)?.is_empty();
+                let has_tiers = !tiers_for(tx.before, document)?.is_empty();
                 Ok(self.check_request(author, document, named, has_tiers)?)
             }
             Some(_) => {

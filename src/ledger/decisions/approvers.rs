@@ -185,7 +185,7 @@ impl Ledger {
             }
         }
         self.store_tally(tx, no);
-        self.end(tx, no, counted)
+        self.end_proposal(tx, no, counted)
     }
 
     /// Returns the count of a request at its deadline. The outcome is `Cancelled` if enough agents have approved, but

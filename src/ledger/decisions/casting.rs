@@ -177,7 +177,7 @@ impl Ledger {
         let order = order.and_then(|()| voting.check_replacements(elector));
         let replaced = earlier.counted.as_ref().filter(|_| voting.frozen.joint_key.is_some());
         let replaced = replaced.map(|(_, record)| record.clone());
-        let has_given_key = is_signed_with_given_key(tx.archive, &proposal.record, checked)?;
+        let has_given_key = is_signed_with_given_key(tx.before, &proposal.record, checked)?;
         if has_given_key && replaced.is_some() {
             let reason = Ineligibility::KeyCannotReplace;
             return Err(Refusal::ineligible(&checked.voter, checked.proposal, reason).into());
@@ -227,7 +227,7 @@ impl Ledger {
         if voting.frozen.is_approval() && !RuleGroups::of(tx, checked.proposal, self.core.level)?.admit(voter) {
             return Err(ineligible(Ineligibility::LeftGroup).into());
         }
-        if !can_vote_with(tx.archive, &proposal.record, checked, tx.time)? {
+        if !can_vote_with(tx.before, &proposal.record, checked, tx.time)? {
             return Err(ineligible(Ineligibility::KeyTooNew).into());
         }
         Ok(elector)
@@ -457,7 +457,7 @@ fn closed_or_unknown(tx: &Transaction<'_>, checked: &CheckedBallot, jws: &str) -
     let prefix = key::voter_proposal(&checked.voter, checked.proposal);
     let end = key::after_prefix(&prefix);
     let mut numbers = Vec::new();
-    tx.archive.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Ascending, &mut |row_key, _| {
+    tx.before.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Ascending, &mut |row_key, _| {
         if let Some(number) = row_key.last_chunk::<8>() {
             numbers.push(u64::from_be_bytes(*number));
         }

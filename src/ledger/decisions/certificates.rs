@@ -44,8 +44,8 @@ impl Ledger {
         if self.committee.is_none() {
             return Err(Refusal::NoCommittee.into());
         }
-        let closing = ClosingRecord::read(tx.archive, ordinal)?.ok_or(Refusal::UnknownClosing { ordinal })?;
-        let recorded = tx.archive.get(Table::Certificates, &key::closing(ordinal))?;
+        let closing = ClosingRecord::read(tx.before, ordinal)?.ok_or(Refusal::UnknownClosing { ordinal })?;
+        let recorded = tx.before.get(Table::Certificates, &key::closing(ordinal))?;
         if recorded.as_deref() == Some(envelope.as_bytes()) && omitted.is_empty() {
             return Ok(Receipt::Done);
         }
@@ -56,8 +56,8 @@ impl Ledger {
             return Ok(Receipt::Done);
         }
         // A closing that has a certificate can no longer be contested.
-        let may_contest = recorded.is_none() && is_contestable(tx.archive, &closing)?;
-        let statement = self.check_certificate(tx.archive, ordinal, &envelope, may_contest)?;
+        let may_contest = recorded.is_none() && is_contestable(tx.before, &closing)?;
+        let statement = self.check_certificate(tx.before, ordinal, &envelope, may_contest)?;
         store_omissions(tx, &statement, omitted)?;
         if recorded.is_some() {
             return Ok(Receipt::Done);
@@ -68,7 +68,7 @@ impl Ledger {
             key: key::closing(ordinal),
             value: Some(envelope.into_bytes()),
         });
-        let waiting = UncertifiedRecord::read(tx.archive, ordinal)?;
+        let waiting = UncertifiedRecord::read(tx.before, ordinal)?;
         if waiting.is_some_and(|waiting| waiting.change.is_some()) {
             self.core.changes_waiting = self.core.changes_waiting.saturating_sub(1);
         }
@@ -164,7 +164,7 @@ impl Ledger {
         if outcome == Outcome::Sealed && record.next_at.is_none() {
             return Ok(());
         }
-        self.follow(tx, record, ordinal, &closing, true)
+        self.follow_closing(tx, record, ordinal, &closing, true)
     }
 }
 

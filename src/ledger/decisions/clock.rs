@@ -110,7 +110,7 @@ impl Ledger {
     fn correct_unacknowledged(&self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         let now = tx.time;
         let mut waiting = Vec::new();
-        ProposalRecord::each(tx.archive, &[], None, |_, record: ProposalRecord| {
+        ProposalRecord::each(tx.before, &[], None, |_, record: ProposalRecord| {
             if record.status == Status::Implementation
                 && record.next_at.is_none()
                 && record.implemented_from > Some(now)

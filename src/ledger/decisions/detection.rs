@@ -334,7 +334,7 @@ impl Ledger {
         // Administrators and oracles influence reputations, and analysers report ballots. None of this may affect votes
         // of the deciders.
         let by_deciders = match self.agenda.voting(no) {
-            Some((record, _)) => is_decided_by_deciders(tx.archive, record)?,
+            Some((record, _)) => is_decided_by_deciders(tx.before, record)?,
             None => false,
         };
         if by_deciders && kind == EvidenceKind::Analysed {
@@ -433,7 +433,7 @@ impl Ledger {
                 other: None,
                 time: tx.time,
             };
-            tx.keep((proposal, &agent, round, kind), &evidence);
+            tx.put_unread((proposal, &agent, round, kind), &evidence);
             if tells {
                 let found = EventKind::EvidenceFound { proposal, agent, kind };
                 self.add_event(tx, found);

@@ -31,7 +31,7 @@ impl Ledger {
     ) -> Result<Ineligibility, ArchiveError> {
         let record = tx.read::<AgentRecord>(agent)?;
         match record.filter(|_| self.core.level.explains_ineligibility()) {
-            Some(agent) => ineligibility_of(tx.archive, &agent, proposal, self.committee.is_some()),
+            Some(agent) => ineligibility_of(tx.before, &agent, proposal, self.committee.is_some()),
             None => Ok(Ineligibility::NotInElectorate),
         }
     }

@@ -73,7 +73,7 @@ impl Ledger {
             record.status = Status::Voting;
         }
         let status = record.status;
-        self.enter(tx, &record, text, space, &settings);
+        self.enter_proposal(tx, &record, text, space, &settings);
         if let Some(jws) = signature.filter(|_| self.core.level.keeps_author_signatures()) {
             tx.put(no, &AuthorSignature(jws.to_owned()));
         }
@@ -95,7 +95,7 @@ impl Ledger {
     }
 
     /// Stores a new proposal that has passed all checks, and adds an event.
-    pub(crate) fn enter(
+    pub(crate) fn enter_proposal(
         &mut self,
         tx: &mut Transaction<'_>,
         record: &ProposalRecord,
@@ -115,7 +115,7 @@ impl Ledger {
         if *settings != ProposalSettings::default() {
             tx.put(no, settings);
         }
-        self.agenda.enter(tx, record.clone(), space_id);
+        self.agenda.add(tx, record.clone(), space_id);
         self.count_status(None, record.status);
         self.add_event(
             tx,
@@ -356,7 +356,7 @@ impl Ledger {
     fn review(&mut self, tx: &mut Transaction<'_>, mut record: ProposalRecord) -> Result<Status, CommandError> {
         self.move_to(tx, &mut record, Status::Review);
         let space = tx.space_of(record.no)?;
-        self.agenda.enter(tx, record, space);
+        self.agenda.add(tx, record, space);
         Ok(Status::Review)
     }
 

@@ -18,7 +18,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ProposalRecord, Record, key, record};
+use crate::tables::record::{ProposalRecord, key, record};
 use crate::tables::transaction::{CommandError, Transaction, outcome_of};
 use crate::types::ids::{LedgerTime, ProposalNo};
 use crate::types::kinds::Outcome;
@@ -90,7 +90,7 @@ impl Ledger {
         let opened = outcome_of(self.open_scheduled(tx, record))?;
         let space = tx.space_of(no)?;
         let code = opened.as_ref().map_or_else(Refusal::code, |()| "ok");
-        self.chain(tx, "system", "open", digest, code, space);
+        self.add_audit_entry(tx, "system", "open", digest, code, space);
         opened.or_else(|refusal| self.expire_unopened(tx, no, planned, refusal))
     }
 
@@ -203,13 +203,13 @@ impl Ledger {
             next_at: Some(opens_at),
             ..before
         };
-        self.enter(tx, &record, &text, space, settings);
+        self.enter_proposal(tx, &record, &text, space, settings);
         tx.put(record.no, &record);
         let series = Some(Series { place, before: Some(no), next: None, ended: None, ..series.clone() });
         let unopened = None;
         tx.put(record.no, &ScheduleRecord { unopened, series });
         let space = tx.space_of(record.no)?;
-        self.chain(tx, "system", "propose", record.digest, "ok", space);
+        self.add_audit_entry(tx, "system", "propose", record.digest, "ok", space);
         Ok(Some(record.no))
     }
 

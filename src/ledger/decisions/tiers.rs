@@ -88,7 +88,7 @@ impl Operation for SetTiers {
         if let Some((rule, need)) = set.rule.as_ref().zip(set.tiers.last().and_then(|it| it.need)) {
             ledger.check_rule_can_reach(space.as_ref(), rule, need)?;
         }
-        let mut sets = tiers(tx.archive, space.as_ref())?;
+        let mut sets = tiers(tx.before, space.as_ref())?;
         sets.retain(|other| other.name != set.name);
         if sets.len() >= TIER_SETS_MAX {
             return Err(violation(TierFault::TooManySets).into());
@@ -122,7 +122,7 @@ impl Operation for EndTiers {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
-        let mut sets = tiers(tx.archive, space.as_ref())?;
+        let mut sets = tiers(tx.before, space.as_ref())?;
         let Some(position) = sets.iter().position(|set| set.name == self.name) else {
             return Err(Refusal::invalid("name", TierFault::NoSuchSet(self.name)).into());
         };
@@ -158,7 +158,7 @@ impl Operation for RequireOpenVotes {
         let space = ledger.own_space(caller.by);
         let about = PermissionSubject::Space(space.as_ref());
         Self::admit(ledger, tx, caller, about, Reason::SetTiers)?;
-        if tiers(tx.archive, space.as_ref())?.iter().all(|set| set.name != self.name) {
+        if tiers(tx.before, space.as_ref())?.iter().all(|set| set.name != self.name) {
             return Err(Refusal::invalid("name", TierFault::NoSuchSet(self.name)).into());
         }
         Demand::OpenVotes.set(tx, space.as_ref(), &self.name, !self.lift);
@@ -184,7 +184,7 @@ impl Ledger {
         text: &str,
     ) -> Result<ChangedWindows, CommandError> {
         let (mut required, mut windows) = (Vec::new(), ChangedWindows::default());
-        let sets = tiers_for(tx.archive, document)?;
+        let sets = tiers_for(tx.before, document)?;
         // The owners of `default` must not be able to block the cluster's deciders. In a decision, the deciders can leave
         // the field out, and any author could otherwise escape a tier by adding an action.
         let has_fixed_fields = document.kind != ProposalType::Decision;
@@ -212,7 +212,7 @@ impl Ledger {
             return Err(violation(TierFault::Unmet { required, demand }).into());
         }
         for required in required.into_iter().filter(|_| settings.as_ref().is_ok_and(ProposalSettings::is_secret)) {
-            if is_demanded(tx.archive, document.space.as_ref(), Demand::OpenVotes, &required.set)? {
+            if is_demanded(tx.before, document.space.as_ref(), Demand::OpenVotes, &required.set)? {
                 let demand = TierDemand::OpenVote;
                 return Err(violation(TierFault::Unmet { required, demand }).into());
             }

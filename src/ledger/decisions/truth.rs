@@ -212,7 +212,7 @@ impl Ledger {
 
     /// Returns true if all members were asked a question in the open. Otherwise an author could put easy questions to its friends.
     fn is_vote_of_whole_panel(&self, tx: &Transaction<'_>, record: &ProposalRecord) -> Result<bool, ArchiveError> {
-        let document = read_document(tx.archive, record.no)?;
+        let document = read_document(tx.before, record.no)?;
         let is_usual =
             |it: &FrozenTerms| it.electorate_size <= PANEL_MAX && it.meeting.is_none() && it.joint_key.is_none();
         if !document.is_question() || !record.frozen.as_ref().is_some_and(is_usual) {
@@ -236,7 +236,7 @@ impl Ledger {
         answer: &TrueAnswer,
     ) -> Result<(), ArchiveError> {
         let prefix = key::proposal(record.no);
-        BallotRecord::each(tx.archive, &prefix, key::after_prefix(&prefix).as_deref(), |_, ballot| {
+        BallotRecord::each(tx.before, &prefix, key::after_prefix(&prefix).as_deref(), |_, ballot| {
             if let Some(voter) = self.agents.get(&ballot.voter).filter(|_| ballot.round == 1) {
                 let is_right = answer.judge(&ballot.marks, options_of(record));
                 self.conduct.change(voter.no, |conduct| conduct.record.set(record.no, is_right));

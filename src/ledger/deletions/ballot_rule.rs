@@ -131,7 +131,7 @@ impl Ledger {
             }
             retention.next = old.first.max(old.last.next());
             retention.next_at = (retention.next <= export.last_closing).then(|| tx.time.plus_s(DAY_S));
-            if !old.closings(tx.archive, old.first, 1)?.is_empty() {
+            if !old.closings(tx.before, old.first, 1)?.is_empty() {
                 let (subject, due) = (ErasureSubject::Ballots(old), tx.time.plus_s(ERASURE_DELAY_S));
                 self.add_erasure(tx, subject, ErasureGround::Retention, Principal::System, due);
             }

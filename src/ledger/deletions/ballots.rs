@@ -63,7 +63,7 @@ impl Ledger {
                 return Ok(DeletionStep::Postponed);
             }
         }
-        let closings = old.closings(tx.archive, Ordinal(at.closing), CLOSINGS_PER_ENTRY)?;
+        let closings = old.closings(tx.before, Ordinal(at.closing), CLOSINGS_PER_ENTRY)?;
         let mut room = ROWS_PER_ENTRY;
         for row_key in &closings {
             let closing = tx
@@ -115,7 +115,7 @@ impl Ledger {
             return Ok(BallotFate::KeptForNow);
         }
         // No export has the answers of a cancelled hidden vote.
-        Ok(match HiddenRounds::of(tx.archive, no)? {
+        Ok(match HiddenRounds::of(tx.before, no)? {
             Some(_) => BallotFate::Kept,
             None => BallotFate::Deleted,
         })
@@ -179,12 +179,12 @@ impl Ledger {
             rows.push((row_key.to_vec(), BallotRecord::decode(value)));
             if rows.len() < limit { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         };
-        tx.archive.scan(Table::Ballots, &from, end.as_deref(), ScanOrder::Ascending, &mut visit)?;
+        tx.before.scan(Table::Ballots, &from, end.as_deref(), ScanOrder::Ascending, &mut visit)?;
         let (is_hidden, mut bytes, mut ballots) = (self.hides_answers(tx, proposal)?, 0_usize, Vec::new());
         for (row_key, ballot) in rows {
             let ballot = ballot?;
             *after = last_number(&row_key, "ballot")?;
-            let reason = ballot.justification.map(|_| tx.archive.get(Table::Texts, &row_key)).transpose()?.flatten();
+            let reason = ballot.justification.map(|_| tx.before.get(Table::Texts, &row_key)).transpose()?.flatten();
             if reason.is_some() {
                 tx.delete(Table::Texts, row_key.clone());
             }

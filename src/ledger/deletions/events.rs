@@ -20,7 +20,7 @@ pub(super) fn delete_vote_events(
     index: LogIndex,
     low: u64,
 ) -> Result<Range<u64>, ArchiveError> {
-    let first = first_event_number(tx.archive, low, EventPosition { index, ordinal: 0 })?;
+    let first = first_event_number(tx.before, low, EventPosition { index, ordinal: 0 })?;
     let (mut rows, mut fault) = (Vec::new(), Ok(()));
     let mut visit = |row_key: &[u8], value: &[u8]| {
         match EventRecord::decode(value) {
@@ -32,7 +32,7 @@ pub(super) fn delete_vote_events(
         }
         ControlFlow::Continue(())
     };
-    tx.archive.scan(Table::Events, &key::number(first), None, ScanOrder::Ascending, &mut visit)?;
+    tx.before.scan(Table::Events, &key::number(first), None, ScanOrder::Ascending, &mut visit)?;
     fault?;
     let mut end = first;
     for row_key in rows {
@@ -63,7 +63,7 @@ pub(super) fn delete_events(
     tx.delete(Table::SpaceIndex, index_key(space, Table::Events, &row_key));
     if !kept.is_empty() {
         tx.put_row(row_key, &EventRecord::Votes(kept));
-    } else if oldest_event(tx.archive)?.is_some_and(|(_, oldest)| oldest == deleted.position) {
+    } else if oldest_event(tx.before)?.is_some_and(|(_, oldest)| oldest == deleted.position) {
         tx.put_row(row_key, &EventRecord::Deleted(deleted.position));
     } else {
         tx.delete(Table::Events, row_key);

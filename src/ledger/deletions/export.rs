@@ -74,7 +74,7 @@ impl Operation for RecordExport {
                 return invalid("ballots_root", DeletionFault::Indexing);
             }
             let added = OldBallots { space, first: after.next(), last: last_closing, export: self.digest };
-            let closings = added.closings(tx.archive, added.first, CLOSINGS_MAX.saturating_add(1))?;
+            let closings = added.closings(tx.before, added.first, CLOSINGS_MAX.saturating_add(1))?;
             if closings.len() > CLOSINGS_MAX {
                 return invalid("last_closing", DeletionFault::TooManyClosings(as_u64(CLOSINGS_MAX)));
             }
@@ -105,7 +105,7 @@ fn stored_root(tx: &Transaction<'_>, closings: &[Vec<u8>]) -> Result<Digest, Arc
     let mut shown = Vec::new();
     for row_key in closings {
         if let Some(closing) = tx.read_row::<ClosingRecord>(row_key)?
-            && HiddenRounds::of(tx.archive, closing.proposal)?.is_none_or(|it| !it.contains(closing.round))
+            && HiddenRounds::of(tx.before, closing.proposal)?.is_none_or(|it| !it.contains(closing.round))
         {
             let root = (closing.tally.heads_cast() > 0).then_some(closing.ballots_root);
             shown.push((Ordinal(last_number(row_key, "closing")?), root));

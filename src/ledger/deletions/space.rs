@@ -92,7 +92,7 @@ impl SpaceStage {
             Self::OpenVotes | Self::Rules => return Ok(Vec::new()),
             // Tokens have no index by space.
             Self::Tokens => {
-                return rows_after(tx.archive, Table::Tokens, &[], after, ROWS_PER_ENTRY);
+                return rows_after(tx.before, Table::Tokens, &[], after, ROWS_PER_ENTRY);
             }
             Self::Closings => (Table::Closings, RECORDS_PER_ENTRY),
             Self::Proposals => (Table::Proposals, RECORDS_PER_ENTRY),
@@ -102,7 +102,7 @@ impl SpaceStage {
             Self::Events => (Table::Events, ROWS_PER_ENTRY),
         };
         let from = [after, &[0]].concat();
-        IndexedRange::new(table, &from, None, ScanOrder::Ascending).keys(tx.archive, Some(space), limit)
+        IndexedRange::new(table, &from, None, ScanOrder::Ascending).keys(tx.before, Some(space), limit)
     }
 }
 
@@ -112,7 +112,7 @@ fn delete_rows(tx: &mut Transaction<'_>, kind: RowKey, prefix: &[u8], room: &mut
     let tables = Table::ALL.into_iter().filter(|table| RowKey::of(*table) == kind && !KEPT.contains(table));
     // The index finds a proposal by its record, so that goes last. Ballots have rows elsewhere, and are already gone.
     for table in tables.rev().filter(|table| ![Table::Ballots, Table::Texts].contains(table)) {
-        let rows = rows_after(tx.archive, table, prefix, &[], room.saturating_add(1))?;
+        let rows = rows_after(tx.before, table, prefix, &[], room.saturating_add(1))?;
         for row_key in rows {
             let Some(left) = room.checked_sub(1) else {
                 return Ok(false);
@@ -134,7 +134,7 @@ impl Ledger {
         ballots: &mut u64,
     ) -> Result<DeletionStep, ArchiveError> {
         if self.spaces.get(space).is_some_and(|it| !it.is_deleted) {
-            if !progress.is_repeated && dependent_of(tx.archive, space)?.is_some() {
+            if !progress.is_repeated && dependent_of(tx.before, space)?.is_some() {
                 return Ok(DeletionStep::Postponed);
             }
             self.mark_as_deleted(tx, space)?;
@@ -254,7 +254,7 @@ impl Ledger {
                 SpaceStage::Overrides => tx.delete(Table::Overrides, row_key.clone()),
                 SpaceStage::Invitations => tx.delete(Table::Invitations, row_key.clone()),
                 SpaceStage::Events => delete_events(tx, Some(space), row_key.clone(), |tx, event| {
-                    let of = RowOwner::of_event(tx.archive, event)?.space(tx.archive)?;
+                    let of = RowOwner::of_event(tx.before, event)?.space(tx.before)?;
                     Ok(of.is_some_and(|of| of.id == *space))
                 })?,
                 SpaceStage::OpenVotes | SpaceStage::Closings | SpaceStage::Rules => {}
@@ -270,7 +270,7 @@ impl Ledger {
         };
         self.delegations.end_all(tx, member.no, &member.id);
         self.conduct.delete(tx, member.no);
-        for row_key in rows_after(tx.archive, Table::MinutesTexts, &key::voter(&member.id), &[], usize::MAX)? {
+        for row_key in rows_after(tx.before, Table::MinutesTexts, &key::voter(&member.id), &[], usize::MAX)? {
             tx.delete(Table::MinutesTexts, row_key);
         }
         let removed = AgentRecord {
@@ -290,7 +290,7 @@ impl Ledger {
 /// Revokes a token of the space, and deletes its name.
 fn delete_token(tx: &mut Transaction<'_>, space: &SpaceId, row_key: &[u8]) -> Result<(), ArchiveError> {
     let is_of_space = |token: &TokenRecord| matches!(&token.grant.holder, TokenHolder::Agent(id) if id.space().as_ref() == Some(space));
-    if let Some(mut token) = TokenRecord::read_row(tx.archive, row_key)?.filter(is_of_space) {
+    if let Some(mut token) = TokenRecord::read_row(tx.before, row_key)?.filter(is_of_space) {
         (token.grant.name, token.revoked_at) = (None, token.revoked_at.or(Some(tx.time)));
         tx.put_row(row_key.to_vec(), &token);
     }

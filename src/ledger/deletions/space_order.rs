@@ -53,7 +53,7 @@ impl Operation for DeleteSpace {
         let refuse = |fault: DeletionFault| Refusal::invalid("space", Reason::from(fault));
         let space = owned_space::<Self>(ledger, tx, caller, &self.space, DeletionFault::DeleteSpace.into())?;
         let space = space.ok_or_else(|| refuse(DeletionFault::DefaultSpace))?;
-        let dependent = dependent_of(tx.archive, &space)?;
+        let dependent = dependent_of(tx.before, &space)?;
         let subject = ErasureSubject::Space(space);
         if let Some(fault) = ledger.erasures.open_for(&subject).map(DeletionFault::AlreadyOrdered).or(dependent) {
             return Err(refuse(fault).into());

@@ -623,7 +623,7 @@ pub(crate) fn read_document_text(tx: &Transaction<'_>, no: ProposalNo) -> Result
     let submitted = changes.rfind(|change| change.table == Table::Documents && change.key == row_key);
     match submitted {
         Some(change) => read_stored(no, change.value.clone()),
-        None => read_stored(no, tx.archive.get(Table::Documents, &row_key)?),
+        None => read_stored(no, tx.before.get(Table::Documents, &row_key)?),
     }
 }
 

@@ -148,7 +148,7 @@ impl Ledger {
         };
         let code = audit_code(&outcome);
         let space = tx.concerned_space.take();
-        self.chain(tx, &author, kind, payload, code, space);
+        self.add_audit_entry(tx, &author, kind, payload, code, space);
         let answer = self.answer(tx, outcome);
         if let Some(request) = request.filter(RequestKey::fits) {
             store_answer(tx, &principal, request, &answer)?;
@@ -257,7 +257,7 @@ impl Ledger {
             self.core.level = to;
             if to.supports_large_electorates() && !before.supports_large_electorates() {
                 for agent in self.agents.iter() {
-                    tx.keep(&agent.id, agent);
+                    tx.put_unread(&agent.id, agent);
                 }
             }
             if self.core.proposals == 0 {
@@ -274,7 +274,7 @@ impl Ledger {
     }
 
     /// Adds an entry to the audit log. `space` is the space that the entry concerns, if it is not `default`.
-    pub(crate) fn chain(
+    pub(crate) fn add_audit_entry(
         &mut self,
         tx: &mut Transaction<'_>,
         principal: &str,
@@ -284,10 +284,10 @@ impl Ledger {
         space: Option<SpaceId>,
     ) {
         if let Some(space) = space {
-            tx.keep(self.core.audit_entries, &EntrySpace(space));
+            tx.put_unread(self.core.audit_entries, &EntrySpace(space));
         }
         let link = AuditContent { index: tx.index, time: tx.time, principal, kind, payload, outcome };
-        let entry = AuditEntry::chain(self.core.audit_entries, self.core.audit_head, &link);
+        let entry = AuditEntry::following(self.core.audit_entries, self.core.audit_head, &link);
         self.core.audit_entries = self.core.audit_entries.saturating_add(1);
         self.core.audit_head = entry.hash;
         tree::grow(&mut self.tree, tx, &entry.hash);

@@ -60,7 +60,7 @@ impl Ledger {
                 | Status::Implementation
                 | Status::Executed
                 | Status::Monitoring
-                | Status::Closed => self.advance(tx, no)?,
+                | Status::Closed => self.advance_proposal(tx, no)?,
             }
         }
         Ok(())
@@ -119,7 +119,7 @@ impl Ledger {
         if counted.outcome == Outcome::Approved && self.is_overtaken(tx, record, &counted.tally)? {
             counted.outcome = Outcome::Cancelled;
         }
-        self.end(tx, no, counted)
+        self.end_proposal(tx, no, counted)
     }
 
     /// Closes an open proposal with an outcome that does not follow from its ballots.
@@ -137,12 +137,12 @@ impl Ledger {
             None => RoundResult::nothing(),
         };
         let counted = RoundResult { outcome, winner: None, ..counted };
-        self.end(tx, no, counted)
+        self.end_proposal(tx, no, counted)
     }
 
     /// Closes an open proposal with the given result, and removes it from the agenda. `close` and `close_round` call
     /// this.
-    pub(crate) fn end(
+    pub(crate) fn end_proposal(
         &mut self,
         tx: &mut Transaction<'_>,
         no: ProposalNo,
@@ -160,7 +160,7 @@ impl Ledger {
         record.next_at = None;
         if let Some(frozen) = &record.frozen {
             // If ledger time was set back to before the opening of this round, the round must be repeated. `next_at`
-            // tells `follow` to do this.
+            // tells `follow_closing` to do this.
             record.next_at = (frozen.opened_at > tx.time).then_some(tx.time);
             let watched = voting.as_ref().filter(|_| self.core.level.records_departed_electors());
             let round = RoundRecord {
@@ -247,7 +247,7 @@ impl Ledger {
             });
         }
         let space = tx.space_of(no)?;
-        self.chain(tx, "system", "closing", digest, outcome.as_str(), space);
+        self.add_audit_entry(tx, "system", "closing", digest, outcome.as_str(), space);
         record.closed = Some(ClosedVoting {
             ordinal,
             at: tx.time,
@@ -263,7 +263,7 @@ impl Ledger {
             self.move_to(tx, &mut record, outcome.status());
         }
         if self.committee.is_none() {
-            return self.follow(tx, record, ordinal, &closing, false);
+            return self.follow_closing(tx, record, ordinal, &closing, false);
         }
         let change = record.committee_change().cloned().filter(|_| outcome == Outcome::Approved);
         let decides = u64::from(change.is_some());
@@ -341,7 +341,7 @@ impl Transaction<'_> {
         closing: &ClosingRecord,
         frozen: Option<&FrozenTerms>,
     ) -> Result<FullResult, ArchiveError> {
-        match self.archive.get(Table::Results, &key::number(ordinal.0))? {
+        match self.before.get(Table::Results, &key::number(ordinal.0))? {
             Some(text) => Ok(FullResult::kept(text)),
             None => Ok(FullResult::new(&closing.tally, frozen)),
         }

@@ -16,7 +16,7 @@ impl Ledger {
             tx.unstored_votes.push(event.clone());
         } else {
             self.store_votes(tx);
-            tx.keep(self.core.events, &EventRecord::One(event.clone()));
+            tx.put_unread(self.core.events, &EventRecord::One(event.clone()));
         }
         if !self.core.level.keeps_events()
             && let Some(gone) = self.core.events.checked_sub(EVENTS_KEPT)
@@ -32,7 +32,7 @@ impl Ledger {
         let votes = std::mem::take(&mut tx.unstored_votes);
         if !votes.is_empty() {
             let last = self.core.events.saturating_sub(1);
-            tx.keep(last, &EventRecord::Votes(votes));
+            tx.put_unread(last, &EventRecord::Votes(votes));
         }
     }
 }

@@ -202,7 +202,7 @@ impl Ledger {
             tx.put(epoch, &FoundingRecord { tables, ..stored });
             return Ok(Receipt::Done);
         }
-        let since = founded_since(tx.archive, &self.core, !is_first)?;
+        let since = founded_since(tx.before, &self.core, !is_first)?;
         let record = founding.committee;
         for (field, signed, expected) in [
             ("incarnation", founding.incarnation, self.core.incarnation),
@@ -270,7 +270,7 @@ impl Ledger {
             }
         }
         let mut halted = Vec::new();
-        ProposalRecord::each(tx.archive, &[], None, |_, record: ProposalRecord| {
+        ProposalRecord::each(tx.before, &[], None, |_, record: ProposalRecord| {
             halted.extend((record.status == Status::Halted).then_some(record));
             Ok(())
         })?;

@@ -43,7 +43,7 @@ impl MemberChange {
         let role = match self {
             Self::Add { role } => *role,
             Self::Replace { .. } => Some(LearnerRecord { is_standby: true }),
-            Self::KeepRole(role) => LearnerRecord::of(tx.archive, node)?.or(Some(*role)),
+            Self::KeepRole(role) => LearnerRecord::of(tx.before, node)?.or(Some(*role)),
             Self::Promote | Self::Move { .. } | Self::Remove => None,
         };
         if let Some(role) = role {

@@ -70,7 +70,7 @@ impl Ledger {
         let kid = *checked.statement.kid();
         let key = match &checked.signer {
             OrderAuthor::Authority(authority) => self.trust.key_of(*authority, &kid)?,
-            OrderAuthor::Agent(id) if order.is_refusal_by_decider() => refusing_key(tx.archive, id, &kid, tx.time)??,
+            OrderAuthor::Agent(id) if order.is_refusal_by_decider() => refusing_key(tx.before, id, &kid, tx.time)??,
             OrderAuthor::Agent(id) => {
                 let agent = self.present_agent(id)?;
                 *agent.key_named(&kid).unwrap_or(agent.key.public_key())

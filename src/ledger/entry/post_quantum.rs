@@ -225,7 +225,7 @@ fn add_signatures(
     let (Some(list), Ok(note)) = (keys.list(cluster, committee), Note::parse(note.as_bytes())) else {
         return Ok(());
     };
-    let earlier = KeyListRecord::note(tx.archive, &list)?;
+    let earlier = KeyListRecord::note(tx.before, &list)?;
     let is_new = |signer| !has_line_of(earlier.as_ref(), &signer);
     let text = list.to_string();
     if note.text() == text && keys.signer(cluster, committee, &note).is_some_and(is_new) {

@@ -156,7 +156,7 @@ impl Operation for DraftMinutes {
         ledger.take_room(tx, writer, bytes)?;
         let record = applied.store(tx);
         for text in texts {
-            tx.keep((&record.meeting, &text.member, text.subject.as_str()), &text.row);
+            tx.put_unread((&record.meeting, &text.member, text.subject.as_str()), &text.row);
         }
         Ok(Receipt::Done)
     }

@@ -133,7 +133,7 @@ impl Ledger {
         let summary = AgentSummary::from(record);
         tx.put(&record.id, record);
         if self.core.level.supports_large_electorates() {
-            tx.keep(&record.id, &summary);
+            tx.put_unread(&record.id, &summary);
         }
         self.agents.keep(summary);
     }

@@ -102,7 +102,7 @@ impl Ledger {
         if !self.core.level.has_deciders() {
             return Ok(());
         }
-        for id in AgentRecord::with_key_changes(tx.archive)? {
+        for id in AgentRecord::with_key_changes(tx.before)? {
             let Some(mut record) = tx.read::<AgentRecord>(&id)? else {
                 continue;
             };

@@ -363,7 +363,7 @@ impl Ledger {
         Ok(!is_valid
             && record.effect.is_some()
             && tx.space_of(record.no)?.is_none()
-            && !is_decided_by_deciders(tx.archive, record)?
+            && !is_decided_by_deciders(tx.before, record)?
             && self.reaches_beyond(tx, record.effect.as_ref())?)
     }
 

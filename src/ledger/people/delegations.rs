@@ -176,7 +176,7 @@ impl Ledger {
                 continue;
             };
             // There can be very many, and nothing else in this entry changes them.
-            if let Some(record) = DelegationRecord::read(tx.archive, (delegator.no, scope))? {
+            if let Some(record) = DelegationRecord::read(tx.before, (delegator.no, scope))? {
                 let until = Some(tx.time);
                 tx.put((delegator.no, scope), &DelegationRecord { until, ..record });
             }

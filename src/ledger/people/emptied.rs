@@ -66,8 +66,8 @@ impl Operation for RemoveSpace {
 }
 
 fn has_proposals(tx: &Transaction<'_>, space: &SpaceId) -> Result<bool, ArchiveError> {
-    if space_index::is_complete(tx.archive)? {
-        let first = space_index::first_keys(tx.archive, Some(space), Table::Proposals, 1)?;
+    if space_index::is_complete(tx.before)? {
+        let first = space_index::first_keys(tx.before, Some(space), Table::Proposals, 1)?;
         return Ok(!first.is_empty());
     }
     let (mut found, mut fault) = (false, Ok(()));
@@ -79,6 +79,6 @@ fn has_proposals(tx: &Transaction<'_>, space: &SpaceId) -> Result<bool, ArchiveE
         if found || fault.is_err() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
     let order = ScanOrder::Descending;
-    tx.archive.scan(Table::ProposalSpaces, &[], None, order, &mut visit)?;
+    tx.before.scan(Table::ProposalSpaces, &[], None, order, &mut visit)?;
     fault.map(|()| found)
 }

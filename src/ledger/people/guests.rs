@@ -19,7 +19,7 @@ use crate::authority::signed::STATEMENT_BYTES_MAX;
 use crate::memory::state::Ledger;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::{AgentKey, AgentRecord, AgentSummary, OrderSeqRecord, Record, key, record};
+use crate::tables::record::{AgentKey, AgentRecord, AgentSummary, OrderSeqRecord, key, record};
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::AgentId;
@@ -138,7 +138,7 @@ impl Ledger {
         let Some(record) = tx.read::<AgentRecord>(id)? else {
             return Ok(());
         };
-        let has_voted = has_voted(tx.archive, id)? || self.spaces.is_deleted(id.space().as_ref());
+        let has_voted = has_voted(tx.before, id)? || self.spaces.is_deleted(id.space().as_ref());
         for kid in record.kids() {
             if let Some(bound) = record.bound_key(&kid).filter(|_| has_voted) {
                 let key_record = GuestKeyRecord::new(id.clone(), &bound);

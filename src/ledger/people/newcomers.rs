@@ -22,7 +22,7 @@ impl Ledger {
     /// Returns the number of members who would be electors if voting opened now, but are none.
     fn newcomers(&self, tx: &Transaction<'_>, record: &ProposalRecord) -> Result<u64, ArchiveError> {
         let electors = tx.electorate(record.no)?.map(|it| it.electors).unwrap_or_default();
-        let (space, by_deciders) = (tx.space_of(record.no)?, is_decided_by_deciders(tx.archive, record)?);
+        let (space, by_deciders) = (tx.space_of(record.no)?, is_decided_by_deciders(tx.before, record)?);
         let newcomers = self
             .voting_members(space.as_ref())
             .filter(|member| !by_deciders || self.decides(&member.id))

@@ -83,7 +83,7 @@ impl Ledger {
         principal: &Principal,
         token: TokenNo,
     ) -> CommandResult {
-        let record = TokenRecord::read(tx.archive, token)?;
+        let record = TokenRecord::read(tx.before, token)?;
         let about = record.as_ref().map_or(PermissionSubject::Nothing, |record| record.grant.about());
         self.require(tx, principal, &REVOKE, about, Reason::EndTokens)?;
         let mut record = record.ok_or(Refusal::UnknownToken { token })?;

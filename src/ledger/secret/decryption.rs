@@ -60,7 +60,7 @@ impl Ledger {
             let status = record.status;
             return Err(Refusal::IllegalTransition { proposal: no, status, action: Reason::Decrypted }.into());
         };
-        let context = statement::certified_digest(tx.archive, sealed)?.ok_or_else(|| missing(no, "certificate"))?;
+        let context = statement::certified_digest(tx.before, sealed)?.ok_or_else(|| missing(no, "certificate"))?;
         let sum = tx.read::<EncryptedSum>(no)?;
         let EncryptedSum(sums) = sum.ok_or_else(|| missing(no, "sum of its ballots"))?;
         if let Err(fault) = partial.verify(&joint_key, &sums, &context) {

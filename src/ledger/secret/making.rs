@@ -224,7 +224,7 @@ impl JointKeyRecord {
     }
 
     /// Ends the present step if all seats have taken it, or if its time is over.
-    pub(crate) fn advance(&mut self, seats: SeatCount, level: Level, now: LedgerTime) -> Progress {
+    pub(crate) fn advance_step(&mut self, seats: SeatCount, level: Level, now: LedgerTime) -> Progress {
         let Some(StepCount { taken, needed, all }) = self.step_count(seats, level) else {
             return Progress::Continues;
         };
@@ -240,16 +240,16 @@ impl JointKeyRecord {
             return Progress::GivenUp;
         }
         match self.stage {
-            KeyStage::Announcing => self.enter(KeyStage::Dealing, now),
+            KeyStage::Announcing => self.enter_stage(KeyStage::Dealing, now),
             KeyStage::Dealing => self.add_up_deals(now),
             KeyStage::Confirming | KeyStage::Ready | KeyStage::Used(_) | KeyStage::Signing => {
-                self.enter(KeyStage::Ready, now)
+                self.enter_stage(KeyStage::Ready, now)
             }
         }
-        self.advance(seats, level, now)
+        self.advance_step(seats, level, now)
     }
 
-    fn enter(&mut self, stage: KeyStage, now: LedgerTime) {
+    fn enter_stage(&mut self, stage: KeyStage, now: LedgerTime) {
         (self.stage, self.since) = (stage, now);
     }
 
@@ -257,6 +257,6 @@ impl JointKeyRecord {
         let add_up = |setup| KeyRecord::from_deals(&setup, self.deals.values()).ok();
         self.record = self.setup().and_then(add_up);
         self.confirmations.clear();
-        self.enter(KeyStage::Confirming, now);
+        self.enter_stage(KeyStage::Confirming, now);
     }
 }

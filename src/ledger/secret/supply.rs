@@ -211,7 +211,7 @@ impl Ledger {
 
     /// Stores a key that is being made after the steps that it can take at once, or deletes it if it must be given up.
     fn advance_key(&mut self, tx: &mut Transaction<'_>, makers: KeyMakers, mut joint_key: JointKeyRecord) {
-        if joint_key.advance(makers.seats, self.core.level, tx.time) == Progress::GivenUp {
+        if joint_key.advance_step(makers.seats, self.core.level, tx.time) == Progress::GivenUp {
             return self.key_stock.delete(tx, joint_key.id.number);
         }
         if let (KeyStage::Ready, Some(previous)) = (joint_key.stage, &joint_key.previous) {
@@ -248,7 +248,7 @@ impl Ledger {
         let over = || Refusal::invalid("key", Reason::KeyStepOver(number));
         let mut joint_key = joint_key.ok_or_else(over)?;
         let invalid = |reason| Refusal::invalid("step", reason);
-        if !joint_key.is_signed(tx.archive, (&self.trust, self.core.level), &message, &self.signatures)? {
+        if !joint_key.is_signed(tx.before, (&self.trust, self.core.level), &message, &self.signatures)? {
             return Err(invalid(Reason::InvalidKeyMessage(seat)).into());
         }
         joint_key.take(message, tx.time).map_err(invalid)?;

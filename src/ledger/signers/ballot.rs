@@ -171,7 +171,7 @@ impl Ledger {
         if proposal.signer_use.is_none() || *principal != proposal.author {
             return Ok(());
         }
-        match BodyVote::named_in(&read_document(tx.archive, proposal.no)?.content) {
+        match BodyVote::named_in(&read_document(tx.before, proposal.no)?.content) {
             Some(_) => Err(Refusal::from(FederationFault::EndedByRelay).into()),
             None => Ok(()),
         }

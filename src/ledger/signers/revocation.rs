@@ -67,10 +67,10 @@ fn is_among_people(tx: &Transaction<'_>, record: &ProposalRecord, by: &Principal
     let (Principal::Agent(id), Some(named)) = (by, settings.and_then(|it| it.signer)) else {
         return Ok(false);
     };
-    let Some(signer) = signer(tx.archive, tx.space_of(record.no)?.as_ref(), &named.name)? else {
+    let Some(signer) = signer(tx.before, tx.space_of(record.no)?.as_ref(), &named.name)? else {
         return Ok(false);
     };
-    let definition = signer_definition(tx.archive, signer.defined_by)?;
+    let definition = signer_definition(tx.before, signer.defined_by)?;
     Ok(definition.is_some_and(|it| it.people.binary_search(id).is_ok()))
 }
 

@@ -235,7 +235,7 @@ fn admit_request(
     let mut slot_taken_by = None;
     if let Some(taken) = taken.transpose()?.flatten() {
         let signature = key::signature(SignatureId::of(taken.proposal));
-        let is_signed = tx.archive.get(Table::Signatures, &signature)?.is_some();
+        let is_signed = tx.before.get(Table::Signatures, &signature)?.is_some();
         // A nonce is never free again, since the request may have replaced one that is signed.
         let is_usable = signer.has_owner_keys || is_signed || taken.definition == signer.defined_by;
         slot_taken_by = is_usable.then_some(taken.proposal);

@@ -13,7 +13,8 @@ use crate::types::ids::{LedgerTime, LogIndex, ProposalNo, SpaceId};
 
 /// The transaction in which a log entry is applied. It reads the archive, and collects changes and events.
 pub(crate) struct Transaction<'a> {
-    pub(crate) archive: &'a dyn Archive,
+    /// The tables before this log entry, without its changes.
+    pub(crate) before: &'a dyn Archive,
     pub(crate) index: LogIndex,
     pub(crate) time: LedgerTime,
     /// The leader's timestamp. Ledger time can be later.
@@ -32,7 +33,7 @@ pub(crate) struct Transaction<'a> {
 impl<'a> Transaction<'a> {
     pub(crate) const fn new(archive: &'a dyn Archive, index: LogIndex, stamp: LedgerTime) -> Self {
         Self {
-            archive,
+            before: archive,
             index,
             time: stamp,
             stamp,
@@ -68,7 +69,7 @@ impl<'a> Transaction<'a> {
     pub(crate) fn read_row<R: Record>(&self, row_key: &[u8]) -> Result<Option<R>, ArchiveError> {
         match last_change(&self.changes, R::TABLE, row_key) {
             Some(change) => change.value.as_deref().map(R::decode).transpose(),
-            None => R::read_row(self.archive, row_key),
+            None => R::read_row(self.before, row_key),
         }
     }
 
@@ -93,7 +94,7 @@ impl<'a> Transaction<'a> {
     ) -> Result<BTreeMap<Vec<u8>, Vec<u8>>, ArchiveError> {
         let end = key::after_prefix(prefix);
         let mut rows = BTreeMap::new();
-        self.archive.scan(table, from, end.as_deref(), ScanOrder::Ascending, &mut |row_key, value| {
+        self.before.scan(table, from, end.as_deref(), ScanOrder::Ascending, &mut |row_key, value| {
             rows.insert(row_key.to_vec(), value.to_vec());
             ControlFlow::Continue(())
         })?;
@@ -111,7 +112,7 @@ impl<'a> Transaction<'a> {
     /// Returns an archive for code that also runs outside of transactions. Like [`Self::read`], it returns single
     /// records with the changes of this log entry; scans do not see these changes.
     pub(crate) fn with_changes(&self) -> impl Archive + '_ {
-        ChangedArchive(self.archive, &self.changes)
+        ChangedArchive(self.before, &self.changes)
     }
 
     pub(crate) fn put<R: Record>(&mut self, key: R::Key<'_>, record: &R) {
@@ -127,7 +128,7 @@ impl<'a> Transaction<'a> {
     }
 
     /// Stores a record that is not read back while the entry is applied.
-    pub(crate) fn keep<R: Record>(&mut self, key: R::Key<'_>, record: &R) {
+    pub(crate) fn put_unread<R: Record>(&mut self, key: R::Key<'_>, record: &R) {
         self.unread.push(record.put(key));
     }
 

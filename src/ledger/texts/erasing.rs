@@ -79,7 +79,7 @@ impl Ledger {
         let payload = Hasher::tagged("aegis/erasure/1").u64(no.0).u64(order.texts);
         let system = Principal::System.to_string();
         let space = space.unwrap_or_default();
-        self.chain(tx, &system, "texts_erased", payload.finish(), "ok", space);
+        self.add_audit_entry(tx, &system, "texts_erased", payload.finish(), "ok", space);
         let texts = order.texts;
         self.add_event(tx, EventKind::TextsErased { erasure: no, texts });
         Ok(())
@@ -95,7 +95,7 @@ impl Ledger {
         let (table, prefix) = rows_of(&order.subject, progress.stage);
         let limit = if progress.stage == ErasureStage::OverrideEvents { EVENTS_PER_ENTRY } else { ROWS_PER_ENTRY };
         let rows = match table {
-            Some(table) => rows_after(tx.archive, table, &prefix, &progress.after, limit)?,
+            Some(table) => rows_after(tx.before, table, &prefix, &progress.after, limit)?,
             None => Vec::new(),
         };
         if progress.stage == ErasureStage::SearchOfOverrides && has_override_to_erase(tx, order, &rows)? {
@@ -213,7 +213,7 @@ impl Ledger {
         ballot: &BallotRecord,
     ) -> Result<u64, ArchiveError> {
         let row_key = key::vote(vote);
-        let Some(text) = tx.archive.get(Table::Texts, &row_key)? else {
+        let Some(text) = tx.before.get(Table::Texts, &row_key)? else {
             return Ok(0);
         };
         tx.delete(Table::Texts, row_key);
@@ -264,13 +264,13 @@ impl Ledger {
     /// Removes the texts from a proposal's document. Its structure stays, since rules and answers need it.
     fn erase_document(&mut self, tx: &mut Transaction<'_>, no: ProposalNo) -> Result<u64, ArchiveError> {
         let row_key = key::proposal(no);
-        let stored = tx.archive.get(Table::Documents, &row_key)?;
+        let stored = tx.before.get(Table::Documents, &row_key)?;
         let (Some(stored), Some(mut record)) = (stored, self.proposal_record(tx, no)?) else {
             return Ok(0);
         };
         let text = String::from_utf8(stored)
             .map_err(|error| ArchiveError { reason: format!("the document of {no}: {error}") })?;
-        if is_document_erased(tx.archive, &record)? {
+        if is_document_erased(tx.before, &record)? {
             return Ok(0);
         }
         self.erase_rulings(tx, &record)?;

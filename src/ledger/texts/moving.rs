@@ -55,10 +55,10 @@ fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>
         rows = usize::saturating_add(rows, 1);
         if rows < ROWS_PER_ENTRY && fault.is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     };
-    tx.archive.scan(Table::Ballots, &from, None, ScanOrder::Ascending, &mut visit)?;
+    tx.before.scan(Table::Ballots, &from, None, ScanOrder::Ascending, &mut visit)?;
     fault?;
     for (row_key, digest) in reasons {
-        if let Some(text) = tx.archive.get(Table::Justifications, digest.as_bytes())? {
+        if let Some(text) = tx.before.get(Table::Justifications, digest.as_bytes())? {
             tx.changes.push(Change { table: Table::Texts, key: row_key, value: Some(text) });
         }
     }
@@ -68,7 +68,7 @@ fn copy_reasons(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>
 /// Deletes some of the rows that are sorted by digest, after the key `after`. Returns the last key, or `None` if there are
 /// no more.
 fn delete_old_rows(tx: &mut Transaction<'_>, after: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-    let old = rows_after(tx.archive, Table::Justifications, &[], after, ROWS_PER_ENTRY)?;
+    let old = rows_after(tx.before, Table::Justifications, &[], after, ROWS_PER_ENTRY)?;
     let last = old.last().cloned();
     for row_key in old {
         tx.delete(Table::Justifications, row_key);

@@ -226,7 +226,7 @@ impl Ledger {
         if self.agents.get(agent).is_some() {
             return Ok(true);
         }
-        let votes = rows_after(tx.archive, Table::VotesByVoter, &key::voter(agent), &[], 1)?;
+        let votes = rows_after(tx.before, Table::VotesByVoter, &key::voter(agent), &[], 1)?;
         Ok(!votes.is_empty())
     }
 

@@ -141,7 +141,7 @@ impl Ledger {
         if !record.closed.as_ref().is_some_and(is_last)
             || tx.space_of(no)? != rule.space
             || self.erasures.open_for(&subject).is_some()
-            || is_document_erased(tx.archive, &record)?
+            || is_document_erased(tx.before, &record)?
         {
             return Ok(());
         }

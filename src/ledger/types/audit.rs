@@ -40,7 +40,7 @@ pub(crate) struct AuditContent<'a> {
 
 impl AuditEntry {
     /// Creates the entry that follows the one with the hash `previous`.
-    pub(crate) fn chain(seq: u64, previous: Digest, link: &AuditContent<'_>) -> Self {
+    pub(crate) fn following(seq: u64, previous: Digest, link: &AuditContent<'_>) -> Self {
         let mut entry = Self {
             seq,
             index: link.index,

@@ -152,7 +152,7 @@ impl Levels {
 
     /// Raises a new cluster to the level at which it is founded. Then keeps asking the members, and raises the level
     /// when it is due.
-    pub(crate) async fn follow(self: Arc<Self>) {
+    pub(crate) async fn follow_members(self: Arc<Self>) {
         while let Some(level) = self.founding_level() {
             tokio::select! {
                 () = self.raft.leads(true) => self.try_to_propose(level).await,

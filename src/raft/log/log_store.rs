@@ -7,7 +7,6 @@
 use std::fmt::Debug;
 use std::io;
 use std::ops::{Bound, Range, RangeBounds};
-use std::sync::Arc;
 
 use aegis_storage::Store;
 use futures::{Stream, TryStreamExt, stream};

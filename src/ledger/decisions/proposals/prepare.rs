@@ -78,11 +78,11 @@ impl Ledger {
         self.check_named_electors(&document)?;
         if document.is_approval() {
             self.check_approval(principal, &document)?;
-            check_required_rule(tx.archive, document.space.as_ref(), &settings)?;
+            check_required_rule(tx.before, document.space.as_ref(), &settings)?;
         }
         self.check_rule(tx, principal, &document, &settings)?;
         if let Some(rule) = settings.rule.as_ref().filter(|_| signature.is_none())
-            && is_demanded(tx.archive, document.space.as_ref(), Demand::SignedRequests, &rule.name)?
+            && is_demanded(tx.before, document.space.as_ref(), Demand::SignedRequests, &rule.name)?
         {
             let reason = Reason::UnsignedRequest(rule.name.clone());
             return Err(Refusal::violation("approval_rule", reason).into());
@@ -118,7 +118,7 @@ impl Ledger {
             passing_since: None,
             signer_use: for_signer.as_ref().map(|it| it.signer_use),
         };
-        self.check_keys_survive(tx.archive, &record, &settings)?;
+        self.check_keys_survive(tx.before, &record, &settings)?;
         let windows = self.check_tiers(tx, &record, &document, text)?;
         let setting = self.setting_of(tx, &document, &record)?;
         let opening = if document.open {

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules::tiers::TierSet;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ProposalRecord, Record, UncertifiedRecord, key, record};
+use crate::tables::record::{ProposalRecord, UncertifiedRecord, key, record};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{LedgerTime, ProposalNo, SpaceId};
 use crate::types::kinds::{Outcome, ProposalType};

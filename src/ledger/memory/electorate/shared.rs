@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 
 use super::to_usize;
 use crate::tables::archive::{Archive as _, ArchiveError, Change};
-use crate::tables::record::{Elector, ElectorIndex, NoPower, Record, key, record};
+use crate::tables::record::{Elector, ElectorIndex, NoPower, key, record};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::codec;

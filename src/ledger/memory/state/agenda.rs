@@ -76,7 +76,7 @@ impl Agenda {
     }
 
     /// Adds a proposal without a vote in progress, or replaces it.
-    pub(crate) fn enter(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord, space: Option<SpaceId>) {
+    pub(crate) fn add(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord, space: Option<SpaceId>) {
         self.spaces.extend(space.map(|space| (record.no, space)));
         tx.mark(Table::Open, key::proposal(record.no));
         self.put(record, None);

@@ -100,7 +100,7 @@ impl Ledger {
         }
         let space = key::of_space(self.spaces.space_of(&agent.id).map(|space| &space.id));
         let (end, mut is_named) = (key::after_prefix(&space), false);
-        ApprovalRuleRecord::each(tx.archive, &space, end.as_deref(), |_, rule| {
+        ApprovalRuleRecord::each(tx.before, &space, end.as_deref(), |_, rule| {
             is_named |= agent.is_in_any(&rule.groups) || agent.is_in_any(&rule.overriders);
             Ok(())
         })?;
@@ -118,7 +118,7 @@ fn has_answered_approval(tx: &Transaction<'_>, id: &AgentId) -> Result<bool, Arc
         if proposals.len() < BALLOTS_SEARCHED_MAX { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     };
     let (table, order) = (Table::VotesByVoter, ScanOrder::Descending);
-    tx.archive.scan(table, &prefix, end.as_deref(), order, &mut visit)?;
+    tx.before.scan(table, &prefix, end.as_deref(), order, &mut visit)?;
     for no in proposals {
         let record = tx.read::<ProposalRecord>(no)?;
         let frozen = record.and_then(|record| record.frozen);

@@ -76,9 +76,9 @@ fn delegate_of(
         let Some(frozen) = open else {
             return Ok(Some(delegate.id));
         };
-        let agent = agent(view.archive, &delegate.id)?.map(|it| AgentSummary::from(&it));
+        let agent = agent(view.before, &delegate.id)?.map(|it| AgentSummary::from(&it));
         let may_vote = agent.is_some_and(|it| it.departure_cause().is_none() && check_standing(&it, frozen).is_ok());
-        if may_vote || has_voted(view.archive, &delegate.id, proposal)? {
+        if may_vote || has_voted(view.before, &delegate.id, proposal)? {
             return Ok(Some(delegate.id));
         }
         next = delegate.delegate;

@@ -82,7 +82,7 @@ impl ProvenCommittee {
         nodes: impl Iterator<Item = &'a [CommitteeProof]>,
     ) -> Self {
         let known = Self { record: known, founded: 0 };
-        let proven = nodes.map(|proofs| known.clone().follow(genesis, proofs));
+        let proven = nodes.map(|proofs| known.clone().follow_proofs(genesis, proofs));
         let newest = proven.max_by_key(|proven| (proven.founded, proven.epoch()));
         newest.unwrap_or(known)
     }
@@ -92,7 +92,7 @@ impl ProvenCommittee {
     }
 
     /// Follows the proofs up to the first one that is invalid.
-    fn follow(mut self, genesis: &Genesis, proofs: &[CommitteeProof]) -> Self {
+    fn follow_proofs(mut self, genesis: &Genesis, proofs: &[CommitteeProof]) -> Self {
         for proof in proofs {
             match self.successor(genesis, proof) {
                 Some(next) => self = next,

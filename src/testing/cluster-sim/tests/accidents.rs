@@ -21,7 +21,7 @@ fn lose_the_roof(cluster: &mut Cluster) {
 }
 
 #[test]
-fn p1_a_node_neither_votes_nor_leads_while_a_member_knows_better() {
+fn a_node_neither_votes_nor_leads_while_a_member_knows_better() {
     for restarts_witness in [false, true] {
         let cluster = &mut begun(Cluster::with_committee());
         lose_the_roof(cluster);
@@ -59,7 +59,7 @@ fn p1_a_node_neither_votes_nor_leads_while_a_member_knows_better() {
 }
 
 #[test]
-fn p2_a_restore_after_a_fork_names_the_accident_each_lost_write_and_the_reused_id() {
+fn a_restore_after_a_fork_names_the_accident_each_lost_write_and_the_reused_id() {
     let cluster = &mut begun(Cluster::with_committee());
     lose_the_roof(cluster);
     cluster.kill(WITNESS);
@@ -89,7 +89,7 @@ fn p2_a_restore_after_a_fork_names_the_accident_each_lost_write_and_the_reused_i
 }
 
 #[test]
-fn p5_four_seated_voters_lose_nothing_and_are_no_finding() {
+fn four_seated_voters_lose_nothing_and_are_no_finding() {
     let cluster = &mut begun(Cluster::init(1, 4, "--nodes 4 --committee --witnesses 0"));
     assert!(!cluster.doctor().to_string().contains("voters_even"));
     lose_the_roof(cluster);
@@ -101,7 +101,7 @@ fn p5_four_seated_voters_lose_nothing_and_are_no_finding() {
 
 /// Node 1 leads in the same term again, and node 2 cannot call it.
 #[test]
-fn c10_a_follower_keeps_its_history_without_a_connection_of_its_own() {
+fn a_follower_keeps_its_history_without_a_connection_of_its_own() {
     let cluster = &mut begun(Cluster::of(3));
     let terms = cluster.propose(1, "Roof");
     cluster.settled();

@@ -20,7 +20,7 @@ fn a_single_node_keeps_large_writes_through_power_losses() {
 }
 
 #[test]
-fn c11_failed_syncs_on_all_nodes_lose_nothing() {
+fn failed_syncs_on_all_nodes_lose_nothing() {
     for restores in [false, true] {
         let mut cluster = begun(Cluster::of(3));
         cluster.fill(1, 5);

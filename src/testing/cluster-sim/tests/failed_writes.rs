@@ -7,7 +7,7 @@ use serde_json::json;
 use crate::support::{begun, seconds};
 
 #[test]
-fn c15_a_ballot_that_validators_hold_is_in_doubt_and_a_proposal_is_not() {
+fn a_ballot_that_validators_hold_is_in_doubt_and_a_proposal_is_not() {
     let cluster = &mut begun(Cluster::with_committee());
     let terms = cluster.propose(1, "Roof");
     cluster.kill(2);
@@ -25,7 +25,7 @@ fn c15_a_ballot_that_validators_hold_is_in_doubt_and_a_proposal_is_not() {
 }
 
 #[test]
-fn c16_a_write_without_a_key_is_repeated_with_the_key_from_its_answer() {
+fn a_write_without_a_key_is_repeated_with_the_key_from_its_answer() {
     let cluster = &mut begun(Cluster::of(3));
     cluster.lead(1);
     let fail = |cluster: &mut Cluster, path, body| {

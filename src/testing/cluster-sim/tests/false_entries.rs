@@ -115,7 +115,7 @@ fn forward_all(level: u32) -> u32 {
 }
 
 #[test]
-fn c7_a_false_record_of_a_restore_has_no_effect() {
+fn a_false_record_of_a_restore_has_no_effect() {
     let mut cluster = begun(Cluster::with_committee());
     let liar = Pretender::replace(&mut cluster, 3);
     let (term, restore) = (liar.last.0, keyed(Principal::System, OTHER_RESTORE));
@@ -127,7 +127,7 @@ fn c7_a_false_record_of_a_restore_has_no_effect() {
 }
 
 #[test]
-fn c11_no_node_reports_the_cleaning_of_another() {
+fn no_node_reports_the_cleaning_of_another() {
     let mut cluster = begun(Cluster::of(3));
     let liar = Pretender::replace(&mut cluster, 3);
     let [of_another, own] = [2, 3].map(|node| {
@@ -139,7 +139,7 @@ fn c11_no_node_reports_the_cleaning_of_another() {
 
 /// Below level 7, the ledger answers the second entry with the receipt of the first one.
 #[test]
-fn c2_a_ballot_behind_a_stored_answer_is_submitted_again() {
+fn a_ballot_behind_a_stored_answer_is_submitted_again() {
     let mut cluster = Cluster::with_committee();
     cluster.hold_at_level(6);
     let terms = vote_of_an_hour(&mut cluster);

@@ -34,7 +34,7 @@ fn end_early(cluster: &mut Cluster, ahead_ms: u64) {
 }
 
 #[test]
-fn c3_the_witness_cannot_act_as_the_leader() {
+fn the_witness_cannot_act_as_the_leader() {
     let mut cluster = Cluster::with_committee();
     let terms = vote_of_an_hour(&mut cluster);
     let witness = Pretender::replace(&mut cluster, WITNESS);
@@ -49,7 +49,7 @@ fn c3_the_witness_cannot_act_as_the_leader() {
 }
 
 #[test]
-fn c3_a_vote_that_was_ended_early_turns_nobody_away_and_is_repeated() {
+fn a_vote_that_was_ended_early_turns_nobody_away_and_is_repeated() {
     let mut cluster = Cluster::with_committee();
     let terms = vote_of_an_hour(&mut cluster);
     end_early(&mut cluster, HOUR_MS);

@@ -88,7 +88,7 @@ fn forge(cluster: &Cluster, number: u64, entry: &AuditEntry) -> AuditEntry {
 }
 
 #[test]
-fn c1_a_seat_refuses_the_log_of_another_history() {
+fn a_seat_refuses_the_log_of_another_history() {
     let mut fork = Fork::make();
     for id in [WITNESS, 2] {
         fork.assert_refuses(id);
@@ -97,7 +97,7 @@ fn c1_a_seat_refuses_the_log_of_another_history() {
 }
 
 #[test]
-fn c1_a_seat_refuses_a_confirmed_snapshot_of_another_history() {
+fn a_seat_refuses_a_confirmed_snapshot_of_another_history() {
     let mut fork = Fork::make();
     fork.force_snapshot(|_| {});
     for _ in 0..2 {
@@ -205,7 +205,7 @@ fn set_back_follower(cluster: &mut Cluster) {
 }
 
 #[test]
-fn c4_a_follower_with_an_older_folder_catches_up() {
+fn a_follower_with_an_older_folder_catches_up() {
     let mut cluster = begun(Cluster::of(3));
     set_back_follower(&mut cluster);
     cluster.kill(2);
@@ -213,7 +213,7 @@ fn c4_a_follower_with_an_older_folder_catches_up() {
 }
 
 #[test]
-fn c4_a_seat_that_was_set_back_needs_a_new_key() {
+fn a_seat_that_was_set_back_needs_a_new_key() {
     let mut cluster = begun(Cluster::with_committee());
     set_back_follower(&mut cluster);
     let found = cluster.finding("node_set_back");

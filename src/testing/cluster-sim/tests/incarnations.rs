@@ -34,7 +34,7 @@ fn start_the_others(cluster: &mut Cluster) {
 }
 
 #[test]
-fn op1_old_nodes_stop_for_good_and_keep_their_data() {
+fn old_nodes_stop_for_good_and_keep_their_data() {
     let cluster = &mut begun(Cluster::of(3));
     let decided = cluster.decide(1, "Roof");
     restore_without_the_others(cluster, true);
@@ -51,7 +51,7 @@ fn op1_old_nodes_stop_for_good_and_keep_their_data() {
 }
 
 #[test]
-fn op1_a_second_restore_ends_the_nodes_from_before_the_first() {
+fn a_second_restore_ends_the_nodes_from_before_the_first() {
     let cluster = &mut begun(Cluster::with_committee());
     cluster.restore_in_place("restore --survivor 1");
     cluster.ids().into_iter().for_each(|id| cluster.kill(id));
@@ -60,7 +60,7 @@ fn op1_a_second_restore_ends_the_nodes_from_before_the_first() {
 }
 
 #[test]
-fn op2_commands_and_the_doctor_know_the_newer_incarnation() {
+fn commands_and_the_doctor_know_the_newer_incarnation() {
     let cluster = &mut begun(Cluster::of(3));
     restore_without_the_others(cluster, true);
     cluster.world.network.add(Obstacle::ClosedPort(3, PEER_PORT));

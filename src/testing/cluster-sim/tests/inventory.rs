@@ -23,7 +23,7 @@ fn has_unapplied_entries(cluster: &Cluster, id: u64) -> bool {
 }
 
 #[test]
-fn op3_a_second_restore_names_the_writes_that_the_first_has_moved_aside() {
+fn a_second_restore_names_the_writes_that_the_first_has_moved_aside() {
     let cluster = &mut begun(Cluster::of(3));
     cluster.cli_ok("snapshot save monday.aegis");
     cluster.decide(1, "Roof");
@@ -49,7 +49,7 @@ fn op3_a_second_restore_names_the_writes_that_the_first_has_moved_aside() {
 }
 
 #[test]
-fn op4_the_log_of_a_survivor_is_applied() {
+fn the_log_of_a_survivor_is_applied() {
     let cluster = &mut begun(Cluster::of(3));
     cluster.kill(2);
     let _request = cluster.send(1, "/proposals", None, &proposal("Roof", 3_600));

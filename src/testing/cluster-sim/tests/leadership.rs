@@ -145,7 +145,7 @@ fn a_leader_is_not_distrusted_for_the_disks_of_its_followers() {
 }
 
 #[test]
-fn c8_writes_resume_after_the_clock_of_the_leader_was_ahead() {
+fn writes_resume_after_the_clock_of_the_leader_was_ahead() {
     let mut cluster = begun(Cluster::of(3));
     cluster.kill(3);
     cluster.set_clock(1, HOUR_MS.cast_signed());
@@ -173,7 +173,7 @@ fn a_leader_is_not_blamed_if_the_only_other_voter_has_a_slow_clock() {
 
 /// Only the distrusted node has the longest log, so only it could win an election.
 #[test]
-fn c9_the_doctor_does_not_count_on_a_distrusted_node() {
+fn the_doctor_does_not_count_on_a_distrusted_node() {
     let mut cluster = Cluster::with_committee();
     cluster.set("committee.complaint_ms", 2_000);
     set_seated(&cluster, 1, false);
@@ -198,7 +198,7 @@ fn c9_the_doctor_does_not_count_on_a_distrusted_node() {
 }
 
 #[test]
-fn c10_a_leader_that_no_other_voter_reaches_hands_over() {
+fn a_leader_that_no_other_voter_reaches_hands_over() {
     for obstacle in [Obstacle::ClosedPort(1, PEER_PORT), Obstacle::SilentPort(1, PEER_PORT)] {
         let mut cluster = begun(Cluster::of(3));
         cluster.world.network.add(obstacle);

@@ -165,7 +165,7 @@ fn a_leader_that_drops_the_key_messages_of_one_seat_is_replaced() {
 }
 
 #[test]
-fn c6_a_leader_that_raises_its_term_and_drops_ballots_is_replaced() {
+fn a_leader_that_raises_its_term_and_drops_ballots_is_replaced() {
     let mut cluster = begun(Cluster::with_committee());
     let terms = cluster.propose(1, "Dropped");
     let liar = Pretender::replace(&mut cluster, 3);

@@ -46,7 +46,7 @@ fn assert_survives(cluster: &mut Cluster, expected: bool) {
 }
 
 #[test]
-fn p6_a_seat_whose_node_has_the_old_key_is_silent() {
+fn a_seat_whose_node_has_the_old_key_is_silent() {
     let cluster = &mut begun(Cluster::with_committee());
     let said = approve_new_key(cluster, 2);
     assert!(said.contains("tolerates 1 dishonest member") && !said.contains("warning"), "{said}");
@@ -62,7 +62,7 @@ fn p6_a_seat_whose_node_has_the_old_key_is_silent() {
 }
 
 #[test]
-fn p7_p8_a_change_that_stops_certificates_is_warned_of_and_named() {
+fn a_change_that_stops_certificates_is_warned_of_and_named() {
     for is_node_4_down in [false, true] {
         let cluster = &mut begun(Cluster::with_committee());
         if is_node_4_down {
@@ -85,7 +85,7 @@ fn p7_p8_a_change_that_stops_certificates_is_warned_of_and_named() {
 }
 
 #[test]
-fn p9_a_seat_that_has_missed_a_view_change_joins_the_view() {
+fn a_seat_that_has_missed_a_view_change_joins_the_view() {
     let cluster = &mut begun(Cluster::init(1, 7, "--committee --nodes 7"));
     cluster.lead(3);
     cluster.kill(7);
@@ -101,7 +101,7 @@ fn p9_a_seat_that_has_missed_a_view_change_joins_the_view() {
 }
 
 #[test]
-fn p10_a_lost_key_has_a_remedy() {
+fn a_lost_key_has_a_remedy() {
     let mut cluster = Cluster::with_committee();
     fs::remove_file(cluster.file(2, "seat-key.pem")).unwrap();
     let examined = cluster.cli("doctor --config c/node-2/node.toml");
@@ -109,7 +109,7 @@ fn p10_a_lost_key_has_a_remedy() {
 }
 
 #[test]
-fn p14_p15_three_hosts_get_three_seats_and_are_healthy() {
+fn three_hosts_get_three_seats_and_are_healthy() {
     let cluster = &mut begun(Cluster::init(1, 3, "--committee"));
     cluster.cli_ok("snapshot save backup");
     assert_survives(cluster, true);
@@ -122,7 +122,7 @@ fn p14_p15_three_hosts_get_three_seats_and_are_healthy() {
 }
 
 #[test]
-fn p11_the_seat_of_a_founded_committee_moves_to_the_node_that_replaces_its_own() {
+fn the_seat_of_a_founded_committee_moves_to_the_node_that_replaces_its_own() {
     let cluster = &mut begun(Cluster::of(3));
     let mut founding = "committee found --yes --out founding.json".to_owned();
     for node in cluster.ids() {
@@ -217,7 +217,7 @@ fn a_key_file_that_cannot_be_read_raises_an_alarm() {
 }
 
 #[test]
-fn op6_op7_a_founding_after_a_restore_keeps_the_seat_of_a_node_that_is_late() {
+fn a_founding_after_a_restore_keeps_the_seat_of_a_node_that_is_late() {
     let cluster = &mut begun(Cluster::with_committee());
     for id in cluster.ids() {
         cluster.kill(id);

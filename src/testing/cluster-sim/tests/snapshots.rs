@@ -276,7 +276,7 @@ fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
 }
 
 #[test]
-fn c5_seats_that_were_away_in_turns_return_through_the_log() {
+fn seats_that_were_away_in_turns_return_through_the_log() {
     return_in_turns(begun(with_short_logs()));
 }
 
