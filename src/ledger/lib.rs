@@ -43,21 +43,32 @@ mod people;
 mod reading;
 mod recount;
 mod refusals;
+mod results;
 mod rules;
 mod tables;
 mod types;
 
 // These modules hold the rules of optional features.
 pub mod analysis;
+mod appeals;
+mod approvals;
 mod deletions;
+mod detection;
+mod encrypted;
 mod federation;
 mod look;
 pub mod meetings;
+mod schedules;
 mod secret;
 mod signers;
 mod texts;
+mod tiers;
 
 pub use aegis_crypto::claims::{AgentType, BallotAnswer, Rank, Step};
+pub use appeals::APPELLANTS_MAX;
+pub use approvals::approvers::Lapse;
+pub use approvals::overrides::{OverrideRecord, SignedOverride};
+pub use approvals::rules::APPROVAL_RULES_MAX;
 pub use authority::attested::{Attested, BoundKey, UnprovenKey};
 pub use authority::operation::{ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS, Seconds};
 pub use authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey};
@@ -66,20 +77,12 @@ pub use authority::signed::{
 };
 pub use count::{TieRule, Winners};
 pub use decisions::after::{EffectivenessRecord, RulingRecord};
-pub use decisions::appeals::APPELLANTS_MAX;
-pub use decisions::approval_rules::APPROVAL_RULES_MAX;
-pub use decisions::approvers::Lapse;
-pub use decisions::demands::Demand;
-pub use decisions::detection::{
+pub use decisions::trial::{Trial, TrialAnswer};
+pub use decisions::truth::{TrueAnswer, TruthRecord};
+pub use detection::{
     ANALYSER_SCORE_MIN, DetectionCounts, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN, JudgementRecord,
     lacks_reason,
 };
-pub use decisions::overrides::{OverrideRecord, SignedOverride};
-pub use decisions::result::FullResult;
-pub use decisions::schedule::{ScheduleRecord, Series};
-pub use decisions::tiers::{TiersRecord, WindowRecord};
-pub use decisions::trial::{Trial, TrialAnswer};
-pub use decisions::truth::{TrueAnswer, TruthRecord};
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
@@ -144,6 +147,7 @@ pub use refusals::meeting::MeetingFault;
 pub use refusals::reason::Reason;
 pub use refusals::refusal::{Ineligibility, Refusal, Refused};
 pub use refusals::zone::ZoneFault;
+pub use results::FullResult;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 pub use rules::policy::{
@@ -156,6 +160,7 @@ pub use rules::safeguards::SupportRule;
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use rules::tiers::TierSet;
 pub use rules::track_record::TrackRecord;
+pub use schedules::{ScheduleRecord, Series};
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
 pub use secret::counting::SealedSum;
 pub use secret::decryption::DECRYPTION_S_MAX;
@@ -203,6 +208,8 @@ pub use tables::statement::{
 pub use tables::table::Table;
 pub use tables::terms::{OptionTerms, Terms};
 pub use texts::orders::ERASURE_DELAY_S;
+pub use tiers::demands::Demand;
+pub use tiers::{TiersRecord, WindowRecord};
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
 pub use types::choice::{Alternative, Choice, Marks, Ranking};
 pub use types::codec;

@@ -8,9 +8,9 @@ use aegis_crypto::Digest;
 use aegis_crypto::claims::Step;
 use serde::{Deserialize, Serialize};
 
+use crate::approvals::rules::required::check_required_rule;
 use crate::authority::operation::{Caller, Operation, OperationSpec, input, written};
 use crate::authority::permission::PermissionSubject;
-use crate::decisions::approval_rules::required::check_required_rule;
 use crate::documents::document::read_document;
 use crate::documents::effects::UndoRecord;
 use crate::documents::settings::ProposalSettings;

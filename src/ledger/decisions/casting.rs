@@ -5,16 +5,16 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey};
 
+use crate::approvals::approvers::RuleGroups;
 use crate::authority::operation::OperationSpec;
 use crate::authority::permission::Subject;
 use crate::authority::signed::check_times;
-use crate::decisions::approvers::RuleGroups;
-use crate::decisions::detection::{BallotChecks, ExaminedBallot, justification};
 use crate::decisions::eligibility::{can_vote_with, check_standing};
-use crate::decisions::encrypted::ChangedSums;
 use crate::decisions::given_keys::is_signed_with_given_key;
+use crate::detection::{BallotChecks, ExaminedBallot, justification};
 use crate::documents::ballot::{Ballot, CheckedBallot, Stance};
 use crate::documents::signed_ballot::{PreparedBallot, SignedBallot, prepared_at};
+use crate::encrypted::ChangedSums;
 use crate::memory::state::agenda::OpenProposal;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::memory::state::voting::{StatementId, Voting};

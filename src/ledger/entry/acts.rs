@@ -15,16 +15,15 @@ use crate::types::kinds::PowerSource;
 use crate::types::level::Level;
 use crate::types::principal::Principal;
 
+pub use crate::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
+pub use crate::approvals::overrides::RecordOverride;
+pub use crate::approvals::rules::required::{AllowAnyApprovers, RequireApprovalRules, RequireSignedRequests};
+pub use crate::approvals::rules::{EndApprovalRule, SetApprovalRule};
 pub use crate::decisions::after::{ReportEffect, Resume, Rule};
-pub use crate::decisions::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
-pub use crate::decisions::approval_rules::required::{AllowAnyApprovers, RequireApprovalRules, RequireSignedRequests};
-pub use crate::decisions::approval_rules::{EndApprovalRule, SetApprovalRule};
 pub use crate::decisions::clock::CorrectTime;
-pub use crate::decisions::detection::{Analyse, Judge};
-pub use crate::decisions::overrides::RecordOverride;
-pub use crate::decisions::tiers::{EndTiers, RequireOpenVotes, SetTiers};
 pub use crate::decisions::truth::{GiveTruth, VerifyOutcome};
 pub use crate::deletions::{DeleteSpace, RecordExport, SetBallotRetention};
+pub use crate::detection::{Analyse, Judge};
 pub use crate::documents::policies::{InstallPanel, InstallPolicy};
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
@@ -51,6 +50,7 @@ pub use crate::signers::revocation::RevokeRequest;
 pub use crate::signers::submission::AllowSigners;
 pub use crate::texts::orders::{EraseProposal, EraseTexts, ResumeErasure, SuspendErasure, WithdrawErasure};
 pub use crate::texts::retention::SetRetention;
+pub use crate::tiers::{EndTiers, RequireOpenVotes, SetTiers};
 
 /// Defines [`Act`] and the functions that handle each kind.
 macro_rules! acts {

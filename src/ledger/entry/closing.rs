@@ -4,11 +4,11 @@
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::Frontier;
 
-use crate::decisions::result::{FullResult, RoundResult};
 use crate::entry::apply::{CLOSINGS_PER_ENTRY_MAX, closing_digest};
 use crate::memory::state::Ledger;
 use crate::memory::state::agenda::OpenProposal;
 use crate::memory::support::Support;
+use crate::results::{FullResult, RoundResult};
 use crate::tables::archive::{ArchiveError, Change};
 use crate::tables::record::{
     AnswersRecord, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, Tally,

@@ -12,10 +12,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
 
 use super::report::BodyReport;
-use crate::decisions::result::FullResult;
 use crate::documents::document::{DEPTH_MAX, Deadline, Document};
 use crate::documents::settings::{AnswerVisibility, ProposalSettings};
 use crate::refusals::federation::FederationFault;
+use crate::results::FullResult;
 use crate::tables::statement::{Statement, text};
 use crate::tables::terms::Terms;
 use crate::types::choice::Choice;

@@ -10,7 +10,7 @@ use std::fmt;
 use aegis_crypto::Digest;
 use serde::Deserialize;
 
-use crate::decisions::result::FullResult;
+use crate::results::FullResult;
 use crate::tables::statement::Statement;
 use crate::types::choice::Choice;
 use crate::types::ids::{OptionId, ProposalNo};

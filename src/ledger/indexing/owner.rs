@@ -1,6 +1,6 @@
 //! The owner of each row. It decides who sees the row, and under which space the index has it.
 
-use crate::decisions::overrides::OverrideRecord;
+use crate::approvals::overrides::OverrideRecord;
 use crate::look::records::{HostSpace, LogoRecord};
 use crate::memory::state::delegations::DelegationRecord;
 use crate::memory::state::erasures::{ErasureRecord, ErasureSubject};

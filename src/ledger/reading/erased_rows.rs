@@ -2,7 +2,7 @@
 //!
 //! The keys follow from the orders in the tables. So a node has to remember only when it last cleaned its files.
 
-use crate::decisions::overrides::OverrideRecord;
+use crate::approvals::overrides::OverrideRecord;
 use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, ErasureState, ErasureSubject, OldBallots};
 use crate::reading::query::deleted_ballots;
 use crate::tables::archive::{Archive, ArchiveError};

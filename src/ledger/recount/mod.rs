@@ -28,10 +28,10 @@ use aegis_crypto::secret::Ciphertexts;
 use aegis_crypto::{Digest, PublicKey, Signatures};
 
 use crate::authority::signed::LEEWAY_S;
-use crate::decisions::result::count_poll;
 use crate::documents::ballot::{BallotRank, CheckedBallot};
 use crate::documents::signed_ballot::SignedBallot;
 use crate::memory::poll::Poll;
+use crate::results::count_poll;
 use crate::secret::counting::SealedSum;
 use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS};
 use crate::tables::statement::evidence_digest;

@@ -4,9 +4,9 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::Ciphertexts;
 
 use super::{RecountError, RecountTerms, compare};
-use crate::decisions::result::{FullResult, RoundResult};
 use crate::documents::document::Document;
 use crate::memory::tally::OutstandingVotes;
+use crate::results::{FullResult, RoundResult};
 use crate::tables::record::{FrozenTerms, INCLUSION_GRACE_MS, Safeguards, Tally};
 use crate::tables::statement::{Statement, VotingTerms};
 use crate::types::ids::OptionId;

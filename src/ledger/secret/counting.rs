@@ -6,9 +6,9 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::Ciphertexts;
 
 use crate::count::{OptionNo, Weight};
-use crate::decisions::result::{RoundResult, count_tally};
 use crate::memory::support::Support;
 use crate::memory::tally::TallyRules;
+use crate::results::{RoundResult, count_tally};
 use crate::tables::record::{FrozenTerms, Tally};
 use crate::types::choice::{Choice, Marks};
 use crate::types::kinds::Method;

@@ -3,10 +3,10 @@
 use aegis_crypto::PublicKey;
 use aegis_crypto::evm::Address;
 
-use crate::decisions::result::FullResult;
 use crate::documents::document::Document;
 use crate::refusals::refusal::Refusal;
 use crate::refusals::signer::SignerFault;
+use crate::results::FullResult;
 use crate::tables::record::{FrozenTerms, SignerRecord, ThresholdSignature};
 use crate::tables::statement::Statement;
 use crate::types::ids::{LedgerTime, Name, ProposalNo};

@@ -3,7 +3,7 @@
 //! The reason is in the override's event, in its record, and in the signed statement. Who overrode which rule, and when,
 //! stays.
 
-use crate::decisions::overrides::OverrideRecord;
+use crate::approvals::overrides::OverrideRecord;
 use crate::memory::state::erasures::{ERASED, ErasureRecord, ErasureSubject};
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::EventRecord;

@@ -3,9 +3,7 @@
 use aegis_crypto::Digest;
 
 use super::{OpeningTerms, check_ethics, voting_ends};
-use crate::decisions::approval_rules::required::check_required_rule;
-use crate::decisions::demands::{Demand, is_demanded};
-use crate::decisions::tiers::ChangedWindows;
+use crate::approvals::rules::required::check_required_rule;
 use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
 use crate::meetings::AdmittedItem;
@@ -17,6 +15,8 @@ use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
 use crate::tables::record::ProposalRecord;
 use crate::tables::transaction::{CommandError, Transaction};
+use crate::tiers::ChangedWindows;
+use crate::tiers::demands::{Demand, is_demanded};
 use crate::types::ids::ProposalNo;
 use crate::types::level::Level;
 use crate::types::lifecycle::Status;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 
 use super::rows::Rows;
 use super::{KeyedPage, newest_committee, space_of_agent};
-use crate::decisions::approval_rules::check_enough;
-use crate::decisions::overrides::OverrideRecord;
+use crate::approvals::overrides::OverrideRecord;
+use crate::approvals::rules::check_enough;
 use crate::indexing::owner::RowOwner;
 use crate::memory::state::approval_rules::ApprovalRuleRecord;
 use crate::memory::state::spaces::SpaceRecord;

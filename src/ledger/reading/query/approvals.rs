@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::{agent, ballots, certificate, core, document, proposal, reason};
-use crate::decisions::approvers::{Lapse, RuleGroups};
+use crate::approvals::approvers::{Lapse, RuleGroups};
 use crate::documents::approvals::Approval;
 use crate::documents::document::{Document, Electorate};
 use crate::documents::settings::{NamedRule, ProposalSettings};

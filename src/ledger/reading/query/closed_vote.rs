@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use super::history::{counted, each_ballot};
 use super::{closing, counted_departures, electorate, round};
-use crate::decisions::result::{chosen_options, count_poll};
 use crate::documents::document::read_document;
 use crate::memory::poll::Poll;
+use crate::results::{chosen_options, count_poll};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
     BallotRecord, Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, ProposalRecord,

@@ -1,6 +1,6 @@
 //! Electors who have lost the right to vote, and delegations that do not count.
 
-use crate::decisions::result::FullResult;
+use crate::results::FullResult;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{ClosingRecord, Departure, DepartureRecord, IgnoredDelegations, Record as _, key};
 use crate::tables::table::Table;

@@ -2,8 +2,8 @@
 
 use super::elector::{elector, has_voted};
 use super::{agent, core};
+use crate::approvals::approvers::RuleGroups;
 use crate::authority::signed::check_times;
-use crate::decisions::approvers::RuleGroups;
 use crate::decisions::eligibility::can_vote_with;
 use crate::documents::ballot::CheckedBallot;
 use crate::tables::archive::{Archive, ArchiveError};

@@ -2,7 +2,7 @@
 
 use super::agent;
 use super::rows::{Page, Rows};
-use crate::decisions::detection::{DetectionCounts, JudgementRecord};
+use crate::detection::{DetectionCounts, JudgementRecord};
 use crate::memory::state::delegations::DelegationRecord;
 use crate::memory::state::policies::Policies;
 use crate::tables::record::AuthorSignature;

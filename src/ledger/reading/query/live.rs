@@ -7,8 +7,8 @@ use aegis_locks::Mutex;
 
 use super::{ROWS_SCANNED_MAX, ballots, closing, electorate};
 use crate::decisions::hidden::HiddenRounds;
-use crate::decisions::result::{FullResult, count_poll};
 use crate::memory::poll::Poll;
+use crate::results::{FullResult, count_poll};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record};
 use crate::tables::transaction::Transaction;

@@ -3,7 +3,6 @@
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
-use crate::decisions::demands::Demand;
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
@@ -14,6 +13,7 @@ use crate::tables::duties::AfterRestore;
 use crate::tables::record::key;
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::tiers::demands::Demand;
 use crate::types::ids::{Name, SpaceId};
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;

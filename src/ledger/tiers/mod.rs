@@ -1,13 +1,13 @@
 //! Owners set the [tiers](crate::TierSet) of their space, and every proposal is checked against them: when it is
 //! submitted, and again when voting opens.
 
+pub(crate) mod demands;
 mod windows;
 
 use serde::{Deserialize, Serialize};
 
 use crate::authority::operation::{Caller, Operation, OperationSpec, Seconds, input};
 use crate::authority::permission::PermissionSubject;
-use crate::decisions::demands::{Demand, is_demanded};
 use crate::documents::document::Document;
 use crate::documents::settings::ProposalSettings;
 use crate::memory::state::Ledger;
@@ -26,6 +26,7 @@ use crate::types::kinds::{Category, ProposalType};
 use crate::types::level::Level;
 use crate::types::principal::AuthorizedGroup;
 use crate::types::tier::{RequiredTier, TIER_SETS_MAX, Tier};
+use demands::{Demand, is_demanded};
 use windows::Window;
 
 pub(crate) use windows::ChangedWindows;

@@ -9,7 +9,6 @@ pub(crate) mod required;
 
 use crate::authority::operation::{ArgumentValue as _, Caller, Operation, OperationSpec, input};
 use crate::authority::permission::PermissionSubject;
-use crate::decisions::tiers::tiers_for;
 use crate::documents::document::{Document, Electorate};
 use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::memory::state::Ledger;
@@ -21,6 +20,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::tiers::tiers_for;
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
 use crate::types::kinds::Role;

@@ -11,13 +11,13 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::decisions::result::RoundResult;
 use crate::documents::ballot::CheckedBallot;
 use crate::documents::document::read_document_text;
 use crate::memory::state::Ledger;
 use crate::memory::state::voting::Voting;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::results::RoundResult;
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::{AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord};
 use crate::tables::transaction::{CommandError, Transaction};
