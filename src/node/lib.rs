@@ -2,8 +2,6 @@
 //!
 //! | module | job |
 //! | --- | --- |
-//! | [`folder`] | the files of a cluster and its nodes, as `aegis init` writes them |
-//! | [`offline`] | restores and checks, which need no running node |
 //! | [`cluster`] | manages the members, the leader and the level |
 //! | [`observe`] | metrics, logs and traces |
 //!
@@ -13,30 +11,28 @@
 
 mod admission;
 mod alarms;
-mod api_certificate;
+pub mod api_certificate;
 mod backend;
 mod changed_files;
 mod cleaning;
 mod cleaning_failure;
 pub mod cluster;
-mod comparison;
-mod conduct;
+pub mod comparison;
+pub mod conduct;
 mod connections;
-mod data_folder;
+pub mod data_folder;
 mod delays;
 mod drafts;
 mod file_budget;
-pub mod folder;
 mod founders;
 mod key_choice;
 mod leaderless;
 mod lost_files;
 mod machine;
 pub mod observe;
-pub mod offline;
 mod outside;
 mod own_records;
-mod ownership;
+pub mod ownership;
 mod preparer;
 mod process;
 mod received;
@@ -45,15 +41,14 @@ mod renewal;
 mod replica;
 mod running;
 mod seat;
-mod seat_keys;
-mod servers;
-mod setup;
+pub mod seat_keys;
+pub mod servers;
+pub mod setup;
 mod start;
 mod stop_deadline;
-mod succession;
+pub mod stopped;
+pub mod succession;
 mod tasks;
-#[cfg(test)]
-mod tests;
 mod validator_links;
 mod waiting;
 

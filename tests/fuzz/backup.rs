@@ -4,7 +4,7 @@
 
 // The whole crate of the node would double the time of the build.
 #[expect(dead_code, reason = "nothing is written here")]
-#[path = "../../src/node/offline/backup_file.rs"]
+#[path = "../../src/offline/backup_file.rs"]
 mod backup_file;
 
 use std::io::Read;

@@ -10,7 +10,7 @@ use aegis_client::Client;
 use aegis_client::others::is_loopback;
 use aegis_files::secret;
 use aegis_ledger::Name;
-use aegis_node::folder::AUTHORITY;
+use aegis_offline::folder::AUTHORITY;
 use aegis_words::words;
 use clap::{Args as ClapArgs, ValueEnum};
 use reqwest::Url;

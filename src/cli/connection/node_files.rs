@@ -3,8 +3,9 @@
 use std::path::Path;
 
 use aegis_config::{Config, ConfigError};
-use aegis_node::folder::FolderError;
-use aegis_node::offline::{self, SnapshotStatusError};
+use aegis_offline as offline;
+use aegis_offline::SnapshotStatusError;
+use aegis_offline::folder::FolderError;
 
 use crate::terminal::failure::{Exit, Failure};
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_client::CommandKeys;
 use aegis_ledger::AgentId;
-use aegis_node::folder::ADMINISTRATOR_KEY;
+use aegis_offline::folder::ADMINISTRATOR_KEY;
 use clap::{Arg, Args, Command};
 
 /// The environment variable with the file of the registrar's key.

@@ -8,7 +8,7 @@ use aegis_crypto::SecretKey;
 use aegis_files::secret;
 use aegis_gate::TrustedFiles;
 use aegis_ledger::AgentId;
-use aegis_node::folder::{AUTHORITY, GENESIS};
+use aegis_offline::folder::{AUTHORITY, GENESIS};
 use tokio::time::timeout;
 
 use crate::connection::context::Context;

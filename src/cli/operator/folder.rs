@@ -3,8 +3,8 @@
 use std::io;
 use std::path::PathBuf;
 
-use aegis_node::folder::{ConfiguredNode, NodeFolder, genesis_of};
-use aegis_node::offline::back_up_folder;
+use aegis_offline::back_up_folder;
+use aegis_offline::folder::{ConfiguredNode, NodeFolder, genesis_of};
 use clap::{Args, Subcommand};
 use serde_json::json;
 

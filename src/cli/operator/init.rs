@@ -8,7 +8,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount};
-use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address};
+use aegis_offline::folder::{
+    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address,
+};
 use clap::Args;
 use serde_json::json;
 

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use aegis_crypto::Digest;
-use aegis_node::folder::{Authorities, ClusterFolder, NodeKeys};
+use aegis_offline::folder::{Authorities, ClusterFolder, NodeKeys};
 use serde::de::IgnoredAny;
 
 use super::survey::require_all;

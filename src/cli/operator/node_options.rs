@@ -1,6 +1,6 @@
 //! Options that are given once for each node.
 
-use aegis_node::folder::NodePlan;
+use aegis_offline::folder::NodePlan;
 
 use crate::terminal::failure::{Exit, Failure};
 

@@ -8,8 +8,8 @@ use std::time::SystemTime;
 use aegis_answers::cluster::NodeNumber;
 use aegis_config::{Config, Inheritance, SettingsReport};
 use aegis_crypto::Digest;
-use aegis_node::folder::{Authorities, NodeJob, Register};
-use aegis_node::offline::SnapshotSummary;
+use aegis_offline::SnapshotSummary;
+use aegis_offline::folder::{Authorities, NodeJob, Register};
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::operator::backup_paths::{SETTINGS_ENDING, settings_file};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use aegis_node::folder::{ClusterFolder, NodeKeys, NodePlan};
+use aegis_offline::folder::{ClusterFolder, NodeKeys, NodePlan};
 use clap::Args;
 
 use super::machines::{Certificates, Machines, check_member};

@@ -14,7 +14,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
 use aegis_ledger::SeatName;
-use aegis_node::folder::{NodeJob, NodePlan, RecordedNode, Register};
+use aegis_offline::folder::{NodeJob, NodePlan, RecordedNode, Register};
 use clap::Args;
 use serde_json::json;
 use tokio::time::Instant;

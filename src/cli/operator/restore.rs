@@ -21,7 +21,7 @@ mod survivor;
 use std::path::PathBuf;
 
 use aegis_files::secret;
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 use clap::Args;
 
 use crate::connection::context::Context;

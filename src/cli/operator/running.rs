@@ -10,7 +10,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_client::readings::PATIENCE;
 use aegis_client::{Answer, Client, ClientError};
 use aegis_files::secret;
-use aegis_node::folder::{ClusterFolder, NodePlan, split_address};
+use aegis_offline::folder::{ClusterFolder, NodePlan, split_address};
 use futures::future::join_all;
 use tokio::time::{Instant, sleep};
 

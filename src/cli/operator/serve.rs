@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use aegis_config::Config;
 use aegis_files::secret;
-use aegis_node::folder::NodeFolder;
+use aegis_offline::folder::NodeFolder;
 use clap::{Args, Parser};
 use futures::future::OptionFuture;
 use sd_notify::NotifyState;

@@ -13,7 +13,7 @@ mod upload;
 
 use std::path::{Path, PathBuf};
 
-use aegis_node::offline::{SnapshotSummary, snapshot_summary};
+use aegis_offline::{SnapshotSummary, snapshot_summary};
 use clap::Subcommand;
 
 use crate::connection::context::Context;
@@ -83,7 +83,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use aegis_crypto::Digest;
-    use aegis_node::offline::SavedMember;
+    use aegis_offline::SavedMember;
 
     use super::*;
 

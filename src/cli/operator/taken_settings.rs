@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use aegis_config::{LeftSetting, Settings};
-use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating};
-use aegis_node::offline::SavedMember;
+use aegis_offline::SavedMember;
+use aegis_offline::folder::{ClusterFolder, NodePlan, NodeSeating};
 use serde::Serialize;
 
 use crate::connection::context::Context;

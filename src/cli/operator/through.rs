@@ -9,8 +9,8 @@ use std::thread;
 use std::time::Duration;
 
 use aegis_answers::quoted;
-use aegis_node::folder::{FolderState, NodeKeys, pack};
-use aegis_node::offline::{ByteProgress, CountedBytes};
+use aegis_offline::folder::{FolderState, NodeKeys, pack};
+use aegis_offline::{ByteProgress, CountedBytes};
 use serde::de::DeserializeOwned;
 
 use crate::terminal::console::plain;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use aegis_client::{Client, Registrar};
 use aegis_files::secret;
 use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
-use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
+use aegis_offline::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use rustix::process::{Signal, getpid, kill_process};

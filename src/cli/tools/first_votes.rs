@@ -8,7 +8,7 @@ use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
 use aegis_crypto::NumberText;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, BallotAnswer, Rank, Status};
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 use serde_json::{Value, json};
 
 use crate::operator::registrar::TrialAgent;

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use aegis_answers::BASE;
 use aegis_answers::votes::FIRST_VOTE;
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 
 use crate::operator::registrar::TrialAgent;
 use crate::terminal::shell::quoted;

@@ -7,7 +7,7 @@ use aegis_client::Client;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 use aegis_probes::ServiceHealth;
 use aegis_registrar::{ClusterFacts, JoinQueue, RegistrarServer};
 use tokio::net::TcpListener;

@@ -13,9 +13,8 @@ use aegis_raft::RaftNode;
 use aegis_storage::Store;
 use tokio::time::sleep;
 
-use crate::folder::old_data;
-use crate::offline::{aside_name, count_missing_writes, store_folder};
 use crate::outside;
+use crate::stopped::{aside_name, count_missing_writes, old_data, store_folder};
 
 /// The pause before a node asks again whether it has caught up.
 const RETRY_PAUSE: Duration = Duration::from_millis(200);

@@ -10,7 +10,7 @@ use std::process::Command;
 use serde_json::Value;
 
 /// The crates of the core and of `src/support`, from the bottom up. Each may use only those in earlier rows.
-const ORDER: [&str; 10] = [
+const ORDER: [&str; 11] = [
     "locks words",
     "crypto probes",
     "ledger pbft peers files",
@@ -19,10 +19,11 @@ const ORDER: [&str; 10] = [
     "explain",
     "api raft committee client",
     "node",
+    "offline",
     "cli",
     "aegis",
 ];
-/// These crates replicate the log. No other crate but `node` may use them, so the API and the libraries need no RocksDB.
+/// These crates replicate the log. Only `node` and `offline` may use them, so the API and the libraries need no RocksDB.
 const REPLICATION: [&str; 4] = ["storage", "peers", "raft", "committee"];
 /// `api` and `node` may use these extensions.
 const BUILT_IN: [&str; 3] = ["drafts", "drafting", "advice"];
@@ -71,9 +72,9 @@ impl Member {
         if self.is_in("testing") || other.is_in("testing") {
             self.is_in("testing")
         } else if REPLICATION.contains(&used) && !REPLICATION.contains(&user) {
-            user == "node"
+            ["node", "offline"].contains(&user)
         } else if self.is_in("extensions") {
-            used != "node" && (used != "api" || user == "fronts")
+            !["node", "offline"].contains(&used) && (used != "api" || user == "fronts")
         } else if other.is_in("extensions") {
             user == "cli" || ["api", "node"].contains(&user) && BUILT_IN.contains(&used)
         } else {

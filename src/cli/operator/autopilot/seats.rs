@@ -7,7 +7,7 @@ use aegis_client::Client;
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
 use aegis_ledger::SeatName;
-use aegis_node::folder::Register;
+use aegis_offline::folder::Register;
 
 use crate::connection::context::Context;
 use crate::operator::doctor::remedies::OperatorShell;

@@ -10,7 +10,7 @@ use aegis_crypto::{Jwk, SeatCount, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
 use aegis_ledger::{Principal, ProposalNo, ProposalType, SeatName};
-use aegis_node::folder::SEAT_KEYS;
+use aegis_offline::folder::SEAT_KEYS;
 use clap::Args;
 use serde_json::{Value, json};
 

@@ -13,7 +13,7 @@ use aegis_crypto::claims::{FoundedSeat, FoundingClaims};
 use aegis_crypto::{Jwk, Jws, SeatCount, SecretKey, Typ, jws};
 use aegis_files::secret;
 use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
-use aegis_node::folder::administrator_keys;
+use aegis_offline::folder::administrator_keys;
 use clap::Args;
 use serde_json::json;
 use tokio::time::{Instant, sleep};

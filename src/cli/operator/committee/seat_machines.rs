@@ -8,7 +8,7 @@ use std::slice;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_crypto::Jwk;
 use aegis_ledger::SeatName;
-use aegis_node::folder::{ClusterFolder, FolderState};
+use aegis_offline::folder::{ClusterFolder, FolderState};
 
 use crate::connection::context::Context;
 use crate::operator::key_history::KeyHistory;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use aegis_answers::node::Alarm;
 use aegis_client::{Client, ClientError};
 use aegis_config::Config;
-use aegis_node::offline::{StartOutlook, outlook};
+use aegis_offline::{StartOutlook, outlook};
 use serde_json::{Value, json};
 use tokio::net::TcpStream;
 use tokio::time::timeout;

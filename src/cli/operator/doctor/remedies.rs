@@ -6,7 +6,7 @@ use std::path::Path;
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::{RemedyCommand, quoted};
 use aegis_files::secret;
-use aegis_node::folder::{ClusterFolder, Register};
+use aegis_offline::folder::{ClusterFolder, Register};
 
 use crate::connection::context::{DEFAULT_ENDPOINT, Global};
 use crate::terminal::failure::Failure;

@@ -8,10 +8,10 @@ use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_crypto::Jwk;
 use aegis_ledger::Genesis;
-use aegis_node::folder::{
+use aegis_offline::SavedMember;
+use aegis_offline::folder::{
     ClusterFolder, NodeJob, NodePlan, Ports, RecordedNode, Register, SEAT_KEY, SEAT_KEYS, SeatKey, StoreFolder,
 };
-use aegis_node::offline::SavedMember;
 use serde_json::json;
 
 use super::{InitArgs, first_port, no_ports, start_command};

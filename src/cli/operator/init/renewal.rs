@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::NodeSettings;
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 use serde_json::json;
 
 use crate::connection::context::Context;

@@ -3,7 +3,7 @@
 //! The machine shows how far an earlier run has come, so the command can be run again.
 
 use aegis_answers::cluster::NodeNumber;
-use aegis_node::folder::PresentNode;
+use aegis_offline::folder::PresentNode;
 use serde::de::IgnoredAny;
 
 use super::{InitArgs, add_node};

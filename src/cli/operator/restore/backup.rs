@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
 use aegis_ledger::Genesis;
-use aegis_node::folder::CONFIG;
-use aegis_node::offline::{
+use aegis_offline::folder::CONFIG;
+use aegis_offline::{
     BackupPart, BackupReader, ByteProgress, CountedBytes, SnapshotSummary, StoredData, back_up_folder, deleted_drafts,
     erased_texts, snapshot_summary, store_folder,
 };

@@ -5,8 +5,8 @@ use std::slice;
 
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_ledger::{Genesis, LearnerRecord};
-use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, SeatKey, StoreFolder};
-use aegis_node::offline::{RestorePlan, SavedMember};
+use aegis_offline::folder::{ClusterFolder, NodeJob, NodePlan, SeatKey, StoreFolder};
+use aegis_offline::{RestorePlan, SavedMember};
 use serde_json::json;
 
 use super::old_data::{self, OldData};

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use aegis_crypto::Kid;
 use aegis_ledger::Genesis;
-use aegis_node::folder::{ClusterFolder, NodePlan, Register};
-use aegis_node::offline::{SavedMember, StoredData, TablesScan};
+use aegis_offline::folder::{ClusterFolder, NodePlan, Register};
+use aegis_offline::{SavedMember, StoredData, TablesScan};
 
 use super::RestoreArgs;
 use super::backup::OpenedBackup;

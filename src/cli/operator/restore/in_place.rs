@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_node::folder::{ClusterFolder, ConfiguredNode};
-use aegis_node::offline::RestorePlan;
+use aegis_offline::RestorePlan;
+use aegis_offline::folder::{ClusterFolder, ConfiguredNode};
 use anyhow::ensure;
 use clap::Args;
 use serde_json::json;

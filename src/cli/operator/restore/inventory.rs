@@ -8,8 +8,8 @@ use std::time::Instant;
 
 use aegis_crypto::Digest;
 use aegis_ledger::Genesis;
-use aegis_node::folder::FolderState;
-use aegis_node::offline::{StoredData, TablesScan};
+use aegis_offline::folder::FolderState;
+use aegis_offline::{StoredData, TablesScan};
 
 use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;

@@ -1,8 +1,8 @@
 //! The members of a restore whose command line names them, by their numbers or by their configurations.
 
 use aegis_config::Config;
-use aegis_node::folder::Register;
-use aegis_node::offline::SavedMember;
+use aegis_offline::SavedMember;
+use aegis_offline::folder::Register;
 
 use crate::terminal::failure::{Exit, Failure};
 

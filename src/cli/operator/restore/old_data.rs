@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use aegis_answers::{RemedyCommand, quoted};
-use aegis_node::folder::ReplacedData;
-use aegis_node::offline::{ComparedData, RestoreResult, aside_name};
+use aegis_offline::folder::ReplacedData;
+use aegis_offline::{ComparedData, RestoreResult, aside_name};
 use serde::Serialize;
 
 use super::RestoreArgs;

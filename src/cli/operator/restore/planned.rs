@@ -4,7 +4,7 @@ use std::path::Path;
 
 use aegis_answers::quoted;
 use aegis_ledger::Genesis;
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 use serde_json::json;
 
 use super::sources::RestoreSources;

@@ -1,6 +1,6 @@
 //! Tells the operator what a restore has changed, and what is left to do.
 
-use aegis_node::offline::{RestoreResult, SavedMember};
+use aegis_offline::{RestoreResult, SavedMember};
 
 use crate::operator::committee::LOST_KEYS;
 use crate::terminal::console::plain;

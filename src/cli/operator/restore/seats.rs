@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::SeatRecord;
-use aegis_node::folder::{NodePlan, NodeSeating, SeatKey};
+use aegis_offline::folder::{NodePlan, NodeSeating, SeatKey};
 use serde::Serialize;
 
 use crate::terminal::failure::{Exit, Failure};

@@ -5,8 +5,8 @@ use std::time::Duration;
 use std::{fmt, fs};
 
 use aegis_files::secret;
-use aegis_node::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData, genesis_of};
-use aegis_node::offline::{RestorePlan, RestoredFiles, StoredData, back_up_folder};
+use aegis_offline::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData, genesis_of};
+use aegis_offline::{RestorePlan, RestoredFiles, StoredData, back_up_folder};
 use serde::de::IgnoredAny;
 
 use super::backup::OpenedBackup;

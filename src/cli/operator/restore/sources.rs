@@ -7,8 +7,8 @@ use std::{fs, iter};
 
 use aegis_files::secret;
 use aegis_ledger::{Genesis, LearnerRecord, Level};
-use aegis_node::folder::{ClusterFolder, Register};
-use aegis_node::offline::{
+use aegis_offline::folder::{ClusterFolder, Register};
+use aegis_offline::{
     NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary, UnbelievedSource, position_of,
     restores_before,
 };

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_node::folder::{FolderState, NodeJob, NodePlan, PresentNode, split_address};
-use aegis_node::offline::SavedMember;
+use aegis_offline::SavedMember;
+use aegis_offline::folder::{FolderState, NodeJob, NodePlan, PresentNode, split_address};
 use serde::Serialize;
 
 use super::NewNodes;

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use aegis_config::SettingsReport;
 use aegis_ledger::Level;
-use aegis_node::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
-use aegis_node::offline::{SavedMember, StoredData, restores_before};
+use aegis_offline::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
+use aegis_offline::{SavedMember, StoredData, restores_before};
 use jiff::Timestamp;
 
 use super::RestoreArgs;

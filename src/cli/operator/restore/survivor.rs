@@ -1,8 +1,8 @@
 //! Finds the data of the node that `--survivor` names.
 
 use aegis_crypto::Digest;
-use aegis_node::folder::ClusterFolder;
-use aegis_node::offline::aside_name;
+use aegis_offline::aside_name;
+use aegis_offline::folder::ClusterFolder;
 
 use super::RestoreArgs;
 use super::inventory::{FoundData, Inventory};

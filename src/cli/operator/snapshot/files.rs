@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
-use aegis_node::offline::{deleted_drafts, erased_texts};
+use aegis_offline::{deleted_drafts, erased_texts};
 
 use crate::operator::backup_paths::{drafts_file, settings_file};
 

@@ -9,7 +9,7 @@ use aegis_answers::erasures::{self, Erasure, ErasureStatus};
 use aegis_client::{Client, ClientError};
 use aegis_files::secret;
 use aegis_ledger::AgentId;
-use aegis_node::offline::{deleted_drafts, erased_texts, merge_deletion_lists};
+use aegis_offline::{deleted_drafts, erased_texts, merge_deletion_lists};
 
 use super::source::SnapshotSource;
 use crate::terminal::failure::Failure;

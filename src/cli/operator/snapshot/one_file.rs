@@ -3,7 +3,7 @@
 use std::io::{self, Write as _};
 use std::mem;
 
-use aegis_node::offline::{BackupHead, BackupPart, BackupWriter};
+use aegis_offline::{BackupHead, BackupPart, BackupWriter};
 use jiff::Timestamp;
 
 use super::filter::{FilteredFile, PieceSink};

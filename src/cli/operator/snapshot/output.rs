@@ -8,7 +8,7 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
 
-use aegis_node::offline::{snapshot_summary, starts_like_backup};
+use aegis_offline::{snapshot_summary, starts_like_backup};
 
 use crate::terminal::failure::{Exit, Failure};
 

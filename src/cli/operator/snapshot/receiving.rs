@@ -10,7 +10,7 @@ use aegis_client::download::Download;
 use aegis_client::{AnswerStream, Client};
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_node::offline::{BackupPart, SnapshotSummary, snapshot_summary};
+use aegis_offline::{BackupPart, SnapshotSummary, snapshot_summary};
 use serde::Serialize;
 
 use super::filter::{self, FilteredFile, PieceSink as _, ReceivedStream};

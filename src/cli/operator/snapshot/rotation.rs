@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_node::offline::BackupHead;
+use aegis_offline::BackupHead;
 use serde::{Deserialize, Serialize};
 
 use super::files::{self, origin_file};
@@ -115,7 +115,7 @@ fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
 
 #[cfg(test)]
 mod tests {
-    use aegis_node::offline::erased_texts;
+    use aegis_offline::erased_texts;
 
     use super::*;
     use crate::operator::backup_paths::drafts_file;

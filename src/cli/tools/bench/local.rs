@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use aegis_bench::{BallotRun, BenchError, MeasuredRun as _, NewCluster};
 use aegis_client::Client;
-use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
+use aegis_offline::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use serde::Serialize;
 use tokio::process::Command;

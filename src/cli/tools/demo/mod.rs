@@ -28,7 +28,7 @@ use aegis_client::{Client, Registrar};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
-use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
+use aegis_offline::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use serde_json::json;
 use tokio::sync::mpsc;

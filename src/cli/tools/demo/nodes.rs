@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
-use aegis_node::folder::ClusterFolder;
+use aegis_offline::folder::ClusterFolder;
 use futures::FutureExt as _;
 use futures::future::{pending, select_all};
 use rustix::process::{Pid, Signal, kill_process};

@@ -7,7 +7,7 @@ use aegis_answers::committee::SeatStatus;
 use aegis_client::Client;
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_ledger::Genesis;
-use aegis_node::folder::Register;
+use aegis_offline::folder::Register;
 use serde_json::json;
 
 use crate::operator::key_history::KeyHistory;
