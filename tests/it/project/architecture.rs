@@ -14,8 +14,8 @@ const ORDER: [&str; 11] = [
     "locks words",
     "crypto probes",
     "ledger pbft peers files",
-    "storage answers config",
-    "verify language http fetch",
+    "storage answers config drafts",
+    "verify language http fetch drafting advice",
     "explain",
     "api raft committee client",
     "node",
@@ -25,8 +25,6 @@ const ORDER: [&str; 11] = [
 ];
 /// These crates replicate the log. Only `node` and `offline` may use them, so the API and the libraries need no RocksDB.
 const REPLICATION: [&str; 4] = ["storage", "peers", "raft", "committee"];
-/// `api` and `node` may use these extensions.
-const BUILT_IN: [&str; 3] = ["drafts", "drafting", "advice"];
 
 /// The pure crates, each with all that it may use. None of these libraries reads a clock, opens a file or a socket, logs,
 /// or runs a task by itself. Only `crypto` uses `getrandom`, to create keys.
@@ -76,9 +74,10 @@ impl Member {
         } else if self.is_in("extensions") {
             !["node", "offline"].contains(&used) && (used != "api" || user == "fronts")
         } else if other.is_in("extensions") {
-            user == "cli" || ["api", "node"].contains(&user) && BUILT_IN.contains(&used)
+            user == "cli"
         } else {
-            other.row() < self.row() && (user, used) != ("node", "client")
+            other.row() < self.row()
+                && !matches!((user, used), ("node" | "offline", "client") | ("client" | "verify", "drafts"))
         }
     }
 }
