@@ -19,9 +19,9 @@ use rocksdb::{
 };
 
 use crate::database::{Database, Layout, fixed};
-use crate::engine_files::table_name;
+use crate::engine::engine_files::table_name;
+use crate::engine::key_span::{KeySpan, spans};
 use crate::generation::Generation;
-use crate::key_span::{KeySpan, spans};
 use crate::schema::{COMMITTEE, DEFAULT, FILE_BYTES, Family, LOG, META};
 use crate::space::SpaceMonitor;
 

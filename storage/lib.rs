@@ -48,7 +48,6 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod applied;
-mod batch_end;
 mod clean;
 mod codec;
 mod committee;
@@ -56,13 +55,11 @@ mod compression;
 mod create;
 mod database;
 mod encryption;
-mod engine_files;
+mod engine;
 mod fatal;
 mod files;
-mod fragments;
 mod generation;
 mod identity;
-mod key_span;
 mod lock;
 mod log;
 mod log_reader;
@@ -75,7 +72,6 @@ mod snapshot;
 mod space;
 mod state;
 mod store;
-mod torn;
 mod versions;
 mod view;
 mod watermark;

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use crate::database::Layout;
-use crate::engine_files::{CURRENT, manifest, table_name, wal_files};
+use crate::engine::engine_files::{CURRENT, manifest, table_name, wal_files};
 use crate::schema::Db;
 
 /// RocksDB itself deletes the files of the write-ahead log below this number.

@@ -26,10 +26,10 @@ use std::time::Instant;
 use bytes::Bytes;
 use rocksdb::{WriteBatch, WriteOptions};
 
-use crate::batch_end;
 use crate::codec::{self, key};
 use crate::committee::{self, CommitteeWrite};
 use crate::database::Database;
+use crate::engine::batch_end;
 use crate::fatal::{Fatal, FatalError, Stopped};
 use crate::log::{LogGap, LogRecord, LogTail, WriteNumber};
 use crate::options::{StoreObserver, SyncedReport};

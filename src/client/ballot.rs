@@ -17,9 +17,9 @@ use uuid::Uuid;
 use crate::answer::Answer;
 use crate::error::ClientError;
 use crate::nodes::{Client, NodeAnswer};
-use crate::numbering::Numbering;
 use crate::secret::{EncryptionError, certificate_of, encrypt};
-use crate::statements::{Signer, VoterInput};
+use crate::signing::numbering::Numbering;
+use crate::signing::statements::{Signer, VoterInput};
 
 /// The API's error code for a path that a node does not know.
 pub(crate) const NOT_FOUND: &str = "not_found";

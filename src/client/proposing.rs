@@ -16,7 +16,7 @@ use uuid::Uuid;
 use crate::error::{ClientError, ProposingError};
 use crate::home;
 use crate::nodes::Client;
-use crate::submit::DOCUMENT_DEPTH_MAX;
+use crate::signing::submit::DOCUMENT_DEPTH_MAX;
 pub use drafts::{check_draft, document_of_draft};
 pub use options::{TypedOption, add_labelled, add_options};
 pub use tiers::TieredDocument;

@@ -3,8 +3,8 @@
 use aegis_answers::shared::{SharedChangeRequest, SharedType};
 use aegis_crypto::json::digits;
 
-use crate::drafts::DraftClient;
 use crate::error::ClientError;
+use crate::resources::drafts::DraftClient;
 
 /// Adds a number or an item, depending on the object's type.
 pub async fn addition(

@@ -13,12 +13,12 @@ use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use serde_json::Value;
 use uuid::Uuid;
 
-use crate::commands::{CommandSigner, SigningRules};
 use crate::error::ClientError;
 use crate::nodes::Client;
-use crate::registering::Registrar;
 use crate::reporter::Reporter;
-use crate::statements::{NewAgent, Signer};
+use crate::signing::commands::{CommandSigner, SigningRules};
+use crate::signing::registering::Registrar;
+use crate::signing::statements::{NewAgent, Signer};
 
 /// The first cluster level that supports guests.
 pub const LEVEL_OF_GUESTS: Level = Level::Two;

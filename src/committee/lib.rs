@@ -24,20 +24,16 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod backdating;
-mod complaints;
+mod ballots;
 mod counts;
 mod delays;
 mod disk;
 mod distrust;
 mod error;
-mod fetch;
 mod follow;
-mod forwarder;
 mod gate;
-mod held;
 mod inbox;
-mod kept;
-mod leader_monitor;
+mod leader;
 mod memory;
 mod network;
 mod notice;
@@ -52,20 +48,19 @@ mod secret;
 mod service;
 mod status;
 mod sums;
-mod tenure;
 mod validator;
 
 pub use aegis_pbft::PbftSettings;
 pub use backdating::CommitReport;
+pub use ballots::fetch::{FETCH, Fetcher};
+pub use ballots::forwarder::{BallotForwarder, BallotForwarderConfig, ForwardedEntry};
+pub use ballots::kept::KeptEntries;
 pub use delays::SeatDelays;
 pub use disk::{Arrangement, KeyPrefix};
 pub use distrust::{DistrustError, DistrustedNodes, Leader, LeaderFault};
-pub use fetch::{FETCH, Fetcher};
-pub use forwarder::{BallotForwarder, BallotForwarderConfig, ForwardedEntry};
 pub use gate::SigningGate;
 pub use inbox::{AcceptedBallot, BallotOutcomes, Inbox};
-pub use kept::KeptEntries;
-pub use leader_monitor::LeaderReport;
+pub use leader::leader_monitor::LeaderReport;
 pub use memory::SignatureMemory;
 pub use network::{InProcess, MESSAGES, NOTICES, Network};
 pub use observer::{Dropped, ValidatorObserver};

@@ -5,7 +5,7 @@ use futures::future::BoxFuture;
 use thiserror::Error;
 
 use crate::backdating::CommitReport;
-use crate::leader_monitor::LeaderReport;
+use crate::leader::leader_monitor::LeaderReport;
 
 /// Why a command was not recorded.
 #[derive(Debug, Error)]

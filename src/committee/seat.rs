@@ -17,11 +17,11 @@ use thiserror::Error;
 use tokio::runtime::Handle;
 use tokio::sync::{oneshot, watch};
 
+use crate::ballots::fetch::Fetcher;
 use crate::delays::SeatDelays;
 use crate::disk::{Arrangement, SafetyDisk};
 use crate::distrust::DistrustedNodes;
 use crate::error::ValidatorError;
-use crate::fetch::Fetcher;
 use crate::gate::SigningGate;
 use crate::inbox::Inbox;
 use crate::network::{MESSAGES, NOTICES, Network};

@@ -23,9 +23,9 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
-use super::cleaning_failure::CleaningFailure;
 use super::comparison::SeatRetention;
-use super::own_records;
+use crate::disk::cleaning_failure::CleaningFailure;
+use crate::disk::own_records;
 use crate::observe::metrics::values::flag;
 use crate::observe::targets;
 

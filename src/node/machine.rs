@@ -18,11 +18,11 @@ use tokio::sync::watch;
 
 use super::comparison::Comparisons;
 use super::preparer::{PLAIN_BALLOT_BYTES_MAX, PreparedEntry, Preparer};
-use super::validator_links::ValidatorLinks;
 use crate::observe::event_log::log_event;
 use crate::observe::metrics::LedgerMetrics;
 use crate::observe::targets;
 use crate::observe::traces::{BatchSpans, Traces};
+use crate::validators::validator_links::ValidatorLinks;
 
 /// The largest command that is certain to be applied quickly, in bytes.
 const BRIEF_BYTES_MAX: usize = 4 << 10;

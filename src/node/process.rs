@@ -10,14 +10,14 @@ use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
-use super::ownership;
 use super::running::stop_limit;
 use super::start::start;
 use super::stop_deadline;
 use crate::alarms::ConfigChanges;
 use crate::changed_files::WatchedFiles;
 use crate::conduct::Honest;
-use crate::file_budget::FileBudget;
+use crate::disk::file_budget::FileBudget;
+use crate::disk::ownership;
 use crate::observe::logs::{self, LineFormat};
 use crate::observe::targets;
 use crate::observe::traces::Traces;

@@ -14,19 +14,19 @@ use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::admission::AdmissionControl;
-use super::cleaning_failure::CleaningFailure;
 use super::comparison::{Comparisons, SeatRetention, SnapshotCheck};
 use super::conduct::NodeConduct;
 use super::connections::Connections;
-use super::delays::Delays;
 use super::drafts;
-use super::key_choice::{Committees, KeyChoice};
 use super::machine::{LedgerMachine, LedgerProgress};
 use super::preparer::Preparer;
 use super::received::ReceivedEntries;
-use super::seat_keys::SeatKeyFiles;
 use super::setup::NodeSetup;
-use super::validator_links::ValidatorLinks;
+use crate::disk::cleaning_failure::CleaningFailure;
+use crate::validators::delays::Delays;
+use crate::validators::key_choice::{Committees, KeyChoice};
+use crate::validators::seat_keys::SeatKeyFiles;
+use crate::validators::validator_links::ValidatorLinks;
 
 #[derive(Clone)]
 pub(crate) struct LedgerReplica {

@@ -16,13 +16,13 @@ use tokio::task::{JoinHandle, spawn_blocking};
 use tokio::time::{Instant, sleep_until};
 use tokio_util::sync::CancellationToken;
 
-use super::key_choice::{Committees, KeyChoice};
 use super::observe::targets;
 use super::outside;
 use super::recorder::LeaderRecorder;
 use super::replica::LedgerReplica;
-use super::seat_keys::{HeldKeys, SeatKeyFiles};
 use super::setup::NodeSetup;
+use crate::validators::key_choice::{Committees, KeyChoice};
+use crate::validators::seat_keys::{HeldKeys, SeatKeyFiles};
 
 /// A node reads its key files at this interval, and whenever the committee has changed.
 const READ_EVERY: Duration = Duration::from_secs(2);

@@ -45,13 +45,13 @@ impl NodeSetup {
     }
 }
 
-pub(crate) fn read_genesis(path: &Path) -> Result<Genesis> {
+pub fn read_genesis(path: &Path) -> Result<Genesis> {
     let bytes = std::fs::read(path).with_context(|| format!("cannot read the genesis document {}", path.display()))?;
     Genesis::parse(bytes)
         .with_context(|| format!("{} is not a genesis document that this version can read", path.display()))
 }
 
-pub(crate) fn read_credentials(config: &Config, genesis: &Genesis) -> Result<(Credentials, CertificatesInUse)> {
+pub fn read_credentials(config: &Config, genesis: &Genesis) -> Result<(Credentials, CertificatesInUse)> {
     let read =
         |path: &PathBuf| std::fs::read_to_string(path).with_context(|| format!("cannot read {}", path.display()));
     let key = secret::read_certificate_key(&config.peers.key)?;

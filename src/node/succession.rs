@@ -13,7 +13,7 @@ use tokio::sync::watch;
 use tokio::task::spawn_blocking;
 
 /// The file in a restored data folder that has the restore's statement.
-pub(crate) const OWN_FILE: &str = "succession";
+pub const OWN_FILE: &str = "succession";
 /// The file in an ended data folder that says who has ended it.
 const ENDED_FILE: &str = "ended";
 

@@ -14,12 +14,12 @@ use tokio_util::sync::CancellationToken;
 use super::alarms::SetBackNodes;
 use super::cleaning::FileCleaner;
 use super::comparison::{Reviewer, SeatRetention};
-use super::lost_files;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::control::ClusterControl;
 use crate::cluster::hand_over::hand_over_when_disk_is_unusable;
 use crate::cluster::leader_tasks::LeaderTasks;
+use crate::disk::lost_files;
 use crate::observe::metrics::{self, Sources};
 
 #[derive(Default)]

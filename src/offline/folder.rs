@@ -48,7 +48,7 @@ use anyhow::Context as _;
 use zeroize::Zeroizing;
 
 use crate::{RestoreResult, SavedMember};
-pub use aegis_node::seat_keys::{SEAT_KEY, SEAT_KEYS};
+pub use aegis_node::validators::seat_keys::{SEAT_KEY, SEAT_KEYS};
 pub use archive::pack;
 use authority::Credential;
 pub use certificates::Authorities;

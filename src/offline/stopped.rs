@@ -4,15 +4,14 @@ use std::collections::BTreeSet;
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-use aegis_config::Config;
 use aegis_drafting::{DeletionList, FOLDER, write_folder_backup};
-use aegis_ledger::{Archive, AuditEntry, Genesis, Record as _, key, query};
-use aegis_node::data_folder::marked_as_set_back;
+use aegis_node::disk::data_folder::marked_as_set_back;
 use aegis_node::stopped::{LogTail, read};
-use aegis_storage::{Applied, CheckedFolder, StoreOptions, StoreView, write_later_snapshot};
-use anyhow::{Context as _, Result, ensure};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
+use aegis_ledger::{Genesis, Record as _, query};
+use aegis_storage::write_later_snapshot;
+use anyhow::Result;
 
 use crate::backup_file::{BackupHead, BackupPart, BackupWriter};
 use crate::log_end::LogEnd;

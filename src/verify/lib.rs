@@ -21,22 +21,14 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-mod anchor;
-mod approvers;
 mod audit_log;
-mod author;
-mod bodies;
-mod body_ballots;
 mod bundle;
 mod certificate;
 mod checkpoint;
 mod checks;
 mod committee_chain;
 mod cosigned;
-mod count;
 mod decision_file;
-mod decryption;
-mod entry;
 mod epochs;
 mod fault;
 mod findings;
@@ -44,24 +36,15 @@ mod fork;
 mod fork_file;
 mod in_order;
 mod issued;
-mod last_ballot;
 mod meeting;
 mod minutes;
 mod minutes_fault;
-mod new_keys;
-mod presented;
 mod recount;
-mod rule;
 #[cfg(test)]
 mod tests;
 mod tlog_proof;
-mod view;
 
-pub use anchor::Anchor;
-pub use approvers::{ApproverAnswer, Approvers};
 pub use audit_log::{AuditExportError, AuditVerifier, VerifiedAuditLog, audit_entry, read_audit_export};
-pub use author::{requester_of, verify_author};
-pub use bodies::check_bodies;
 pub use bundle::BundleError;
 pub use certificate::{first_committee, next_committee};
 pub use checkpoint::{CheckpointFault, SignedCheckpoint, verify_checkpoint};
@@ -76,9 +59,13 @@ pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, Sign
 pub use fork_file::verify_fork;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
-pub use last_ballot::{last_ballot, last_ballots};
 pub use minutes::ProvenMinutes;
 pub use minutes_fault::MinutesFault;
+pub use recount::anchor::Anchor;
+pub use recount::approvers::{ApproverAnswer, Approvers};
+pub use recount::author::{requester_of, verify_author};
+pub use recount::bodies::check_bodies;
+pub use recount::last_ballot::{last_ballot, last_ballots};
+pub use recount::rule::DemandedRule;
 pub use recount::{BundleFile, ProvenBundle};
-pub use rule::DemandedRule;
 pub use tlog_proof::TlogProof;

@@ -1,23 +1,35 @@
 //! Verifies a bundle: computes everything again, from the ballots to the outcome.
 
+pub(crate) mod anchor;
+pub(crate) mod approvers;
+pub(crate) mod author;
+pub(crate) mod bodies;
+pub(crate) mod body_ballots;
+pub(crate) mod count;
+pub(crate) mod decryption;
+pub(crate) mod entry;
+pub(crate) mod last_ballot;
+pub(crate) mod new_keys;
+pub(crate) mod presented;
+pub(crate) mod rule;
+pub(crate) mod view;
+
 use std::io::{Read, Seek};
 
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{CommitteeRecord, Document, Founding, FullResult, Genesis, NextCommittee, Outcome, RecountError};
 
-use crate::anchor::Anchor;
-use crate::approvers::Approvers;
-use crate::author;
-use crate::body_ballots::BodyBallots;
 use crate::bundle::{BundleError, BundleReader};
 use crate::checks::{Checks, VerifyError};
-use crate::count::{RecountResult, Recounting};
 use crate::decision_file::DecisionFile;
-use crate::entry;
 use crate::epochs::{Decision, Epochs, describe_seats};
 use crate::fault::CheckFault;
 use crate::issued::{self, Pin};
+use anchor::Anchor;
+use approvers::Approvers;
+use body_ballots::BodyBallots;
+use count::{RecountResult, Recounting};
 
 /// A bundle that is not verified yet.
 ///
@@ -138,7 +150,7 @@ impl ProvenBundle {
     #[must_use]
     pub fn view(&self, document: &Document) -> ProposalView {
         let statement = &self.decision.statement;
-        crate::view::at_closing(&self.head, document, statement, &self.counted)
+        crate::recount::view::at_closing(&self.head, document, statement, &self.counted)
     }
 
     /// The approvers and their answers; `None` if the proposal is not an approval.

@@ -1,6 +1,9 @@
 //! The OpenAPI document. It is generated from the handlers, and a test compares it with the table of routes. Generated
 //! clients depend on it alone.
 
+pub(crate) mod groups;
+pub(crate) mod reference;
+
 use std::sync::{Arc, LazyLock};
 
 use aegis_answers::ProblemDocument;
@@ -19,8 +22,6 @@ use utoipa::openapi::{Content, Ref, RefOr, Required, Response, ResponseBuilder};
 use utoipa::{Modify, OpenApi};
 use utoipa_swagger_ui::Config;
 
-use super::groups::group_by_noun;
-use super::reference::CodesAndEvents;
 use super::{
     acts, advice, agents, analysis, approval_rules, approvals, audit, backups, ballot_text, certified, cluster,
     committee, drafting, erasures, events, governance, invitations, looks, meetings, minutes, node, outcomes, people,
@@ -32,6 +33,8 @@ use crate::server::call::Call;
 use crate::server::declared::declared;
 use crate::server::reply::{HandlerResult, Reply};
 use crate::server::route::{BASES, PathBase};
+use groups::group_by_noun;
+use reference::CodesAndEvents;
 
 #[derive(OpenApi)]
 #[openapi(

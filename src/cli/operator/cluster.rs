@@ -1,5 +1,9 @@
 //! `aegis cluster`: changes the leader, the nodes and the level of a cluster.
 
+pub(crate) mod compare;
+pub(crate) mod correct_time;
+pub(crate) mod relocate;
+
 use std::time::Duration;
 
 use aegis_answers::cluster::{NewLearner, NodeAddresses, NodeNumber};
@@ -10,14 +14,12 @@ use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::connection::polling::StatusPoll;
-use crate::operator::compare;
-use crate::operator::correct_time::{self, CorrectTimeArgs};
 use crate::operator::membership::{Consent, MembershipChange};
-use crate::operator::relocate;
 use crate::operator::replace::{self, ReplaceArgs};
 use crate::operator::status::render_level;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
+use correct_time::CorrectTimeArgs;
 
 /// The pause between two requests for the current leader.
 const LEADER_POLL: Duration = Duration::from_millis(100);

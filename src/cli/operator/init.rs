@@ -16,9 +16,9 @@ use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::operator::machines::is_staged;
-use crate::operator::node_options::check_one_for_each;
+use crate::operator::machines::node_options::check_one_for_each;
+use crate::operator::machines::own_keys::OwnKeysArgs;
 use crate::operator::old_nodes::OldNodes;
-use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::taken_settings::Succession;
 use crate::operator::tolerance::tolerance;
 use crate::terminal::failure::{Exit, Failure};

@@ -2,6 +2,11 @@
 //!
 //! Neither step uses a port of a node. Whoever reached it first could give the node another cluster, or answer in its place.
 
+pub(crate) mod node_options;
+pub(crate) mod own_keys;
+pub(crate) mod survey;
+pub(crate) mod through;
+
 use std::fs;
 use std::path::Path;
 
@@ -9,10 +14,10 @@ use aegis_crypto::Digest;
 use aegis_offline::folder::{Authorities, ClusterFolder, NodeKeys};
 use serde::de::IgnoredAny;
 
-use super::survey::require_all;
-use super::through::RemoteFolder;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
+use survey::require_all;
+use through::RemoteFolder;
 
 /// The goal of each machine is to have its node, and to trust the authorities in the operator's folder.
 pub(super) struct Machines<'a> {

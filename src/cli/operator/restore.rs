@@ -25,8 +25,8 @@ use aegis_offline::folder::ClusterFolder;
 use clap::Args;
 
 use crate::connection::context::Context;
+use crate::operator::machines::own_keys::OwnKeysArgs;
 use crate::operator::old_nodes::OldNodes;
-use crate::operator::own_keys::OwnKeysArgs;
 use crate::terminal::failure::{Exit, Failure};
 use inventory::{Extent, Inventory};
 use scratch::ScratchFolder;

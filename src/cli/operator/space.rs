@@ -1,5 +1,8 @@
 //! `aegis space`: manages spaces.
 
+pub(crate) mod leaving;
+pub(crate) mod look;
+
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
@@ -20,13 +23,13 @@ use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
 use crate::connection::space::changed_agent;
 use crate::operator::agent;
-use crate::operator::leaving::{self, ballot_retention};
-use crate::operator::look::{self, LookArgs};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
 use crate::voter::acts::{erasures, give, parse_category};
 use crate::voter::approvals::{confirm_all_touched, confirm_touched};
+use leaving::ballot_retention;
+use look::LookArgs;
 
 /// The longest file with ids, in bytes: enough for a hundred thousand ids.
 const LIST_BYTES_MAX: usize = 8_000_000;

@@ -9,8 +9,8 @@ use aegis_pbft::{Assertion, Input, Request, Sequence, Value};
 use aegis_storage::StoreView;
 
 use super::{EpochSession, ValidatorLoop};
+use crate::ballots::held::HeldBallots;
 use crate::error::ValidatorError;
-use crate::held::HeldBallots;
 use crate::notice::CommitteeNotice;
 use crate::objections::{
     self, CUT_SHORT, ClosingObjections, OBJECTION_REPEATED_EVERY, Objection, ObjectionReason, OwnObjection, attached,

@@ -11,8 +11,8 @@ use aegis_ledger::{BATCH_MAX, Ballot, CheckedBallot, Command, Entry, query};
 use aegis_peers::NodeId;
 
 use super::ValidatorLoop;
+use crate::ballots::fetch::FETCH_DELAY_MAX;
 use crate::error::ValidatorError;
-use crate::fetch::FETCH_DELAY_MAX;
 use crate::notice::CommitteeNotice;
 use crate::observer::Dropped;
 use crate::record::RecordError;

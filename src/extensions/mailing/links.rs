@@ -86,7 +86,7 @@ impl MailLinks {
     }
 
     /// The content is encoded, since owners can choose the ids of members, and could put words into a mail that way.
-    /// `scripts/mail.js` of the pages decodes it too.
+    /// `scripts/members/mail.js` of the pages decodes it too.
     fn token(&self, purpose: &str, member: &AgentId, subject: &impl fmt::Display) -> String {
         let content = format!("{member} {subject}");
         let mac = self.mac(purpose, content.as_bytes()).finalize().into_bytes();

@@ -5,12 +5,10 @@
 //! [`ROWS_SCANNED_MAX`] rows are read for a page, but up to [`ROWS_SEARCHED_MAX`] to find its first item. Functions
 //! fail only if the archive cannot be read.
 
-mod anchor;
 mod approval_rules;
 mod approvals;
 mod certified;
 mod closed_vote;
-mod contributions;
 mod counted;
 mod deciders;
 mod deletions;
@@ -20,7 +18,6 @@ mod events;
 mod first_ballot;
 mod governance;
 mod history;
-mod inclusion;
 mod invitations;
 mod live;
 mod log;
@@ -29,16 +26,13 @@ mod members;
 mod named;
 mod panel;
 mod reasons;
-mod recount;
 mod requests;
 mod rows;
+mod seats;
 mod signers;
-mod signing;
 mod spaces;
 mod statements;
 mod stored_bytes;
-mod succession;
-mod timing;
 mod tree;
 
 use std::cmp::Reverse;
@@ -98,7 +92,6 @@ pub use crate::signers::subject::signer_definition;
 pub use crate::signers::submission::signers;
 pub use crate::tiers::demands::demands;
 pub use crate::tiers::{earlier_amount, tiers};
-pub use anchor::{Anchor, is_contradicted};
 pub use approval_rules::{approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event};
 pub use approvals::{ApprovalStatus, ApprovalView, approval};
 pub use certified::{
@@ -107,7 +100,6 @@ pub use certified::{
     uncertified, waiting,
 };
 pub use closed_vote::{ClosedVote, CountResult};
-pub use contributions::awaits_contribution;
 pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
 pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots, space_deletion};
@@ -122,7 +114,6 @@ pub use governance::{
     effectiveness, policies, settings,
 };
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
-pub use inclusion::{BallotVerifier, Inclusion, inclusion};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
 pub use log::{AuditVerdict, audit, verify_audit};
@@ -131,25 +122,28 @@ pub use members::{invited_voters, voting_members};
 pub use named::named_proposals;
 pub use panel::panel;
 pub use reasons::each_reason;
-pub use recount::{
+pub use requests::answer;
+pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
+pub use seats::anchor::{Anchor, is_contradicted};
+pub use seats::contributions::awaits_contribution;
+pub use seats::inclusion::{BallotVerifier, Inclusion, inclusion};
+pub use seats::recount::{
     KnownKeys, agent_key, begin_recount, complete_recount, continue_recount, decrypted, decryption, key_certificate,
     named_key, recount, recount_next, retired_key,
 };
-pub use requests::answer;
-pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
+pub use seats::signing::{
+    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage, founded_committees,
+    foundings_keep_seats, signing_tasks, unproven_committees, verified_signing_shares,
+};
+pub use seats::succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
+pub use seats::timing::{TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing};
 pub use signers::{
     SignatureState, all_signers, allows_signers, invalid_shares, requested_signer, seats_needing_shares, signature,
     signer_newcomers, signer_voters, signers_state, signing_key,
 };
-pub use signing::{
-    DecisionVerifier, SignerVersion, SigningAction, SigningTask, VerifiedMessage, founded_committees,
-    foundings_keep_seats, signing_tasks, unproven_committees, verified_signing_shares,
-};
 pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
 pub use statements::MeetingStatement;
 pub use stored_bytes::stored_bytes;
-pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
-pub use timing::{TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing};
 pub use tree::{consistency_proof, inclusion_proof, tree_root};
 
 /// Returns the counters, the ledger time and the level.

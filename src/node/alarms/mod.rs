@@ -28,18 +28,18 @@ use self::raised::RaisedAlarms;
 pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
-use super::cleaning_failure::CleaningFailure;
 use super::comparison::{Comparisons, Fork};
 use super::drafts;
 use super::leaderless::{leader, left_raft};
-use super::lost_files;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::reports::PeerReports;
+use crate::disk::cleaning_failure::CleaningFailure;
+use crate::disk::lost_files;
 use crate::observe::founding;
 use crate::outside::OutsideValue;
-use crate::seat_keys::SeatKeyFiles;
-use crate::validator_links::ValidatorLinks;
+use crate::validators::seat_keys::SeatKeyFiles;
+use crate::validators::validator_links::ValidatorLinks;
 
 /// The alarm `ledger_time_ahead` is raised if ledger time is further ahead of the clocks than this.
 /// `raft.clock_tolerance_ms`, the difference that nodes accept, is at most a minute.

@@ -8,7 +8,7 @@ use aegis_answers::node::Alarm;
 use aegis_crypto::{SeatNo, SecretKey};
 use aegis_ledger::SeatRecord;
 
-use crate::validator_links::OwnSeat;
+use crate::validators::validator_links::OwnSeat;
 
 pub(super) fn shared(held: &[(NodeNumber, SeatNo)]) -> impl Iterator<Item = Alarm> {
     held.iter().filter_map(|(node, seat)| {

@@ -20,13 +20,13 @@ use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
 use crate::cluster::reports::PeerReports;
-use crate::data_folder::SET_BACK_MARK;
+use crate::disk::data_folder::SET_BACK_MARK;
 use crate::observe::targets;
 use crate::replica::LedgerReplica;
 use crate::seat::has_forgotten;
-use crate::seat_keys::SEAT_KEYS;
 use crate::setup::NodeSetup;
-use crate::validator_links::ValidatorLinks;
+use crate::validators::seat_keys::SEAT_KEYS;
+use crate::validators::validator_links::ValidatorLinks;
 
 /// The pause before a node tries again to save the alarm.
 const RETRY: Duration = Duration::from_secs(10);

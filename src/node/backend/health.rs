@@ -6,8 +6,8 @@ use aegis_storage::Store;
 
 use crate::cluster::level::Levels;
 use crate::comparison::Comparisons;
+use crate::disk::lost_files;
 use crate::leaderless::leader;
-use crate::lost_files;
 
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
     let fatal = raft.status().fatal;

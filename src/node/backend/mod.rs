@@ -51,7 +51,7 @@ use crate::cluster::reports::PeerReports;
 use crate::observe::metrics::SampledNode;
 use crate::observe::readings::{OwnReading, ReadingCollector};
 use crate::observe::targets;
-use crate::validator_links::ValidatorLinks;
+use crate::validators::validator_links::ValidatorLinks;
 
 /// Connects the API to a running node.
 pub(super) struct NodeBackend {

@@ -44,13 +44,13 @@ use tokio::sync::{Notify, watch};
 use self::findings::Findings;
 use self::hashing::HashQueue;
 pub(crate) use self::history::Fork;
-pub(crate) use self::record::has_trusted_tables;
+pub use self::record::has_trusted_tables;
 use self::record::{TrustRecord, TrustedFacts};
 pub(crate) use self::retention::SeatRetention;
 pub(crate) use self::review::Reviewer;
 pub(crate) use self::snapshots::SnapshotCheck;
 pub(crate) use self::survey::TABLES;
-use super::validator_links::ValidatorLinks;
+use crate::validators::validator_links::ValidatorLinks;
 
 /// The state that all parts of this module share.
 pub(crate) struct Comparisons {

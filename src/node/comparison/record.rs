@@ -11,7 +11,7 @@ use aegis_storage::{Store, StoreView};
 use anyhow::Result;
 use serde::{Deserialize, Serialize};
 
-use crate::own_records;
+use crate::disk::own_records;
 
 /// The number of digests that are kept. Administrators may take weeks to sign one.
 const DIGESTS_MAX: usize = 64;
@@ -102,7 +102,7 @@ pub(super) struct TablesDigest {
 }
 
 /// Returns false if a stopped node has tables that it has neither computed nor had confirmed.
-pub(crate) fn has_trusted_tables(view: &StoreView) -> Result<bool> {
+pub fn has_trusted_tables(view: &StoreView) -> Result<bool> {
     let Some((_, bytes)) = view.committee_records(&[KeyPrefix::TableTrust as u8])?.pop() else {
         return Ok(true);
     };

@@ -5,7 +5,7 @@ pub(crate) mod event_log;
 pub(crate) mod founding;
 mod log_buffer;
 pub(crate) mod logs;
-pub(crate) mod metrics;
+pub mod metrics;
 pub(crate) mod readings;
 pub(crate) mod targets;
 pub mod traces;

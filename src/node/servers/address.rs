@@ -3,7 +3,7 @@
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 
 /// Replaces `[::]`, which means all addresses, with `0.0.0.0` on systems without IPv6.
-pub(crate) fn listenable(address: SocketAddr) -> SocketAddr {
+pub fn listenable(address: SocketAddr) -> SocketAddr {
     let all = SocketAddr::new(Ipv6Addr::UNSPECIFIED.into(), 0);
     if address.ip() != all.ip() || std::net::TcpListener::bind(all).is_ok() {
         return address;

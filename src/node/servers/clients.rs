@@ -17,7 +17,7 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::address::listenable;
-use crate::file_budget::FileBudget;
+use crate::disk::file_budget::FileBudget;
 use crate::observe::metrics;
 use crate::setup::NodeSetup;
 

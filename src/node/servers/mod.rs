@@ -4,7 +4,7 @@ mod address;
 mod clients;
 mod peers;
 
-pub(crate) use address::listenable;
+pub use address::listenable;
 pub(super) use clients::{ClientServers, listen};
 pub use peers::peer_methods;
 pub(super) use peers::{NodeService, PeerListener};

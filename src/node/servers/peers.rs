@@ -23,7 +23,7 @@ use crate::comparison::{Comparisons, TABLES};
 use crate::drafts::{self, DRAFTS};
 use crate::observe::readings::{OwnReading, READING, SETTINGS};
 use crate::replica::LedgerReplica;
-use crate::validator_links::ValidatorLinks;
+use crate::validators::validator_links::ValidatorLinks;
 
 /// Returns all methods that a node serves to other nodes.
 pub fn peer_methods() -> impl Iterator<Item = PeerMethod> {

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use aegis_config::Config;
 use aegis_files::secret;
 use aegis_ledger::Genesis;
-use aegis_node::ownership;
+use aegis_node::disk::ownership;
 use aegis_node::setup::read_genesis;
 use aegis_raft::restores_before;
 use aegis_storage::DataReplacement;

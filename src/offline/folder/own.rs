@@ -11,7 +11,7 @@ use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_files::secret;
 use aegis_ledger::Genesis;
 use aegis_node::api_certificate;
-use aegis_node::seat_keys::{SEAT_KEYS, SeatKeyFiles};
+use aegis_node::validators::seat_keys::{SEAT_KEYS, SeatKeyFiles};
 use aegis_peers::{Credentials, ca};
 use anyhow::{Context as _, Result, bail, ensure};
 

@@ -1,26 +1,24 @@
 //! The output of `aegis cluster folder state`, from which a restore learns what a machine has and lacks.
 
-use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::RemedyCommand;
-use aegis_config::{Config, Settings};
 use aegis_crypto::{Digest, Jwk};
-use aegis_files::secret;
 use aegis_ledger::{Genesis, SeatRecord};
 use aegis_node::api_certificate::ApiCertificate;
-use aegis_node::seat_keys::{SEAT_KEYS, SeatKeyFiles};
 use aegis_node::setup::{read_credentials, read_genesis};
 use aegis_node::stopped::abandoned_folders;
+use aegis_node::validators::seat_keys::{SEAT_KEYS, SeatKeyFiles};
 use aegis_storage::{DataReplacement, has_data, is_in_use, replaced_folders};
 use anyhow::{Result, ensure};
 use rustix::fs::statvfs;
 use serde::{Deserialize, Serialize};
+use aegis_config::Settings;
 
 use super::data::ConfiguredNode;
-use super::{ABANDONED, CONFIG, GENESIS, SEAT_KEY, STORE, entries};
 use crate::{StoredData, store_folder};
+use super::{ABANDONED, CONFIG, GENESIS, SEAT_KEY, STORE};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FolderState {

@@ -1,5 +1,9 @@
 //! Says in one sentence how a cluster is doing.
 
+pub(crate) mod bottleneck;
+pub(crate) mod comparison;
+pub(crate) mod diagnosis;
+
 use aegis_answers::cluster::Member;
 use aegis_answers::node::ClusterStatus;
 use aegis_crypto::SeatCount;

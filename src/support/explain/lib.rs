@@ -9,11 +9,7 @@ pub mod action;
 pub mod advice;
 pub mod answer;
 pub mod approval;
-mod bottleneck;
 mod cluster;
-mod comparison;
-mod decision;
-mod diagnosis;
 mod effect;
 mod election;
 mod labels;
@@ -40,14 +36,13 @@ pub mod time;
 mod words;
 
 pub use aegis_answers::proposals::SECRET_VOTE;
-pub use bottleneck::bottleneck;
-pub use cluster::{ClusterHealth, cluster_health};
-pub use comparison::{named_nodes, tables_differ};
-pub use decision::{Explanation, Row, certificate_proves, outcome_text};
-pub use diagnosis::{
+pub use cluster::bottleneck::bottleneck;
+pub use cluster::comparison::{named_nodes, tables_differ};
+pub use cluster::diagnosis::{
     ApiFault, DISK_FREE, Diagnosis, Examination, Finding, SNAPSHOT_REFUSALS, diagnose_incarnations, diagnose_liar,
     diagnosed_metrics, lost_quorum_remedy, missing_deciders, new_node, read_metrics,
 };
+pub use cluster::{ClusterHealth, cluster_health};
 pub use effect::DocumentEffect;
 pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;
@@ -61,5 +56,6 @@ pub use rules::{lacking_support, rules, rules_of};
 pub use secret::{closed_round, ignored_delegations, missing_shares, repeated_round};
 pub use sentence::{capitalised, joined, name_list, name_series, sentence, separator};
 pub use texts::DecisionTexts;
+pub use texts::decision::{Explanation, Row, certificate_proves, outcome_text};
 pub use tiers::tier_text;
 pub use words::{category_name, secret_warning, status_name};

@@ -3,6 +3,7 @@
 //! Unknown fields are ignored. A result of tally version 1 does not name a winner, so the options with the most votes
 //! are shown instead.
 
+pub(crate) mod decision;
 mod requirement;
 
 use std::cmp::Reverse;

@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { Key, readUnverified, sha256 } from '../../../clients/js/signing.js';
-import { askRegistrar } from '../../../src/extensions/web/scripts/registrar.js';
+import { askRegistrar } from '../../../src/extensions/web/scripts/members/registrar.js';
 import { aegis, binary, createSpace } from './site.mjs';
 
 const unique = (name) => `${name}-${randomBytes(4).toString('hex')}`;

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { Refused } from '../../../clients/js/errors.js';
-import { DraftSession } from '../../../src/extensions/web/scripts/draftsession.js';
-import { SharedText, typedSplice } from '../../../src/extensions/web/scripts/sharedtext.js';
+import { DraftSession } from '../../../src/extensions/web/scripts/drafts/draftsession.js';
+import { SharedText, typedSplice } from '../../../src/extensions/web/scripts/drafts/sharedtext.js';
 
 const HISTORIES = 150;
 const STEPS = 80;

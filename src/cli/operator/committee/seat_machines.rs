@@ -12,9 +12,9 @@ use aegis_offline::folder::{ClusterFolder, FolderState};
 
 use crate::connection::context::Context;
 use crate::operator::key_history::KeyHistory;
+use crate::operator::machines::survey::{all_answers, ask_all, require_all};
+use crate::operator::machines::through::RemoteFolder;
 use crate::operator::running::{self, RunningCluster};
-use crate::operator::survey::{all_answers, ask_all, require_all};
-use crate::operator::through::RemoteFolder;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 

@@ -8,8 +8,8 @@ use aegis_offline::folder::ClusterFolder;
 use serde_json::json;
 
 use crate::connection::context::Context;
+use crate::operator::machines::own_keys::OwnKeysArgs;
 use crate::operator::machines::{Certificates, Machine, Machines, check_member, dropped_by};
-use crate::operator::own_keys::OwnKeysArgs;
 use crate::operator::running::{self, RunningCluster};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;

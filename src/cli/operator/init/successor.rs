@@ -9,11 +9,11 @@ use serde::de::IgnoredAny;
 use super::{InitArgs, add_node};
 use crate::connection::context::Context;
 use crate::operator::cluster::{self, ClusterCommand};
-use crate::operator::own_keys::OwnKeysArgs;
+use crate::operator::machines::own_keys::OwnKeysArgs;
+use crate::operator::machines::survey::require_all;
+use crate::operator::machines::through::RemoteFolder;
 use crate::operator::replace::ReplaceArgs;
 use crate::operator::running::{self, RunningCluster};
-use crate::operator::survey::require_all;
-use crate::operator::through::RemoteFolder;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 

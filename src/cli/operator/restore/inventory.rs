@@ -15,7 +15,7 @@ use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;
 use super::site::NodeSite;
 use crate::connection::context::Context;
-use crate::operator::survey::{all_answers, ask_all};
+use crate::operator::machines::survey::{all_answers, ask_all};
 use crate::terminal::console::Console;
 use crate::terminal::failure::Failure;
 

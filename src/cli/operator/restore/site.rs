@@ -11,7 +11,7 @@ use serde::de::IgnoredAny;
 
 use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;
-use crate::operator::through::{RemoteAnswer, RemoteFolder};
+use crate::operator::machines::through::{RemoteAnswer, RemoteFolder};
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 

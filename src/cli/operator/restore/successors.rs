@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::NewNodes;
 use crate::operator::init::{Size, first_port, plan};
-use crate::operator::node_options::check_one_for_each;
+use crate::operator::machines::node_options::check_one_for_each;
 use crate::operator::old_nodes::NodeFacts;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};

@@ -15,7 +15,7 @@ use super::site::NodeSite;
 use super::sources::RestoreSources;
 use super::successors::Successors;
 use crate::connection::context::Context;
-use crate::operator::survey::all_answers;
+use crate::operator::machines::survey::all_answers;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 

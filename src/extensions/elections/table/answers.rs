@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 
 use aegis_ledger::count::OPTIONS_MAX;
 
-use super::cells::is_time;
 use super::column::Column;
-use super::commas::goes_on;
-use super::heading::{bracketed, has_word, letters};
 use super::lists::NameList;
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
+use super::text::cells::is_time;
+use super::text::commas::goes_on;
+use super::text::heading::{bracketed, has_word, letters};
 use super::voters::may_be_weights;
 use crate::names::NAME_CHARS_MAX;
 use crate::{CellContent, ReadOptions};

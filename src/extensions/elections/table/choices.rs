@@ -4,11 +4,11 @@ use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::SheetRow;
 use hashbrown::HashMap;
 
-use super::commas::{CommaParts, InnerCommas};
 use super::lists::{ListMeaning, NameList};
 use super::questions::{QuestionLayout, TableQuestion};
-use super::spellings::CellMeaning;
 use super::survey::ElectionTable;
+use super::text::commas::{CommaParts, InnerCommas};
+use super::text::spellings::CellMeaning;
 use crate::CellContent;
 use crate::fault::{FileFault, UncountableFile, quoted};
 

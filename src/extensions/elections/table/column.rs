@@ -3,13 +3,13 @@
 use aegis_spreadsheets::HeadingKind;
 use hashbrown::HashMap;
 
-use super::cells::{
+use super::text::cells::{
     NO, TICKED, UNTICKED, YES, is_address, is_among, is_empty_or_option, is_no_opinion, is_time, is_unranked,
 };
-use super::form::FormHeading;
-use super::heading::{bracketed, has_word, letters, names_choice, numbered, rank};
-use super::identity::Identities;
-use super::scale::{direction, labelled};
+use super::text::form::FormHeading;
+use super::text::heading::{bracketed, has_word, letters, names_choice, numbered, rank};
+use super::text::identity::Identities;
+use super::text::scale::{direction, labelled};
 use crate::ReadFlag;
 use crate::fault::{FileFault, quoted};
 use crate::names::name;

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::{self, is_beside_the_vote};
 use super::column::{Column, ColumnRole, has_ticks};
-use super::heading::{ChoiceColumns, bracketed, points};
 use super::lists::NameList;
 use super::places::irregular_ballots;
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
-use super::scale::{BestNumber, asks_for_ratings, direction};
 use super::survey::ElectionTable;
+use super::text::heading::{ChoiceColumns, bracketed, points};
+use super::text::scale::{BestNumber, asks_for_ratings, direction};
 use super::{ranks, ticks};
 use crate::CellContent;
 use crate::fault::{FileFault, listed, quoted};

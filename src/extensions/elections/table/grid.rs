@@ -3,12 +3,12 @@
 use aegis_spreadsheets::is_total;
 
 use super::cast::CellReading;
-use super::cells::is_no_opinion;
 use super::column::{Column, ColumnRole};
-use super::form::FormProgram;
-use super::heading::bracketed;
 use super::questions::{QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
+use super::text::cells::is_no_opinion;
+use super::text::form::FormProgram;
+use super::text::heading::bracketed;
 use super::ticks;
 use super::voters::{VoterColumns, unclear};
 use super::{ranks, scores, snapshot};

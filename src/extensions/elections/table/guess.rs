@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use super::cast::ChosenReading;
 use super::column::has_ticks;
-use super::form::FormProgram;
 use super::questions::{QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
+use super::text::form::FormProgram;
 use super::voters::{VoterColumns, can_be_weights};
 use super::{grid, places, ranks, repeats, selection, snapshot, titles, transpose};
 use crate::fault::{FileFault, UncountableFile, quoted};

@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use super::column::Column;
-use super::commas::CommaParts;
-use super::heading::{has_word, rank};
-use super::scale::RANKING_WORDS;
+use super::text::commas::CommaParts;
+use super::text::heading::{has_word, rank};
+use super::text::scale::RANKING_WORDS;
 use crate::names::key;
 
 const APPROVAL_WORDS: [&str; 3] = ["approve", "approved", "approval"];

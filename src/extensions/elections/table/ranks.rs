@@ -10,10 +10,10 @@ use aegis_spreadsheets::SheetRow;
 
 use super::answers::is_beside_the_vote;
 use super::column::{Column, ColumnRole};
-use super::heading::{bracketed, is_proper, names_choice, rank};
 use super::questions::{QuestionLayout, TableQuestion, unplaced};
-use super::scale::asks_for_ratings;
 use super::survey::ElectionTable;
+use super::text::heading::{bracketed, is_proper, names_choice, rank};
+use super::text::scale::asks_for_ratings;
 use super::voters::{looks_like_weights, may_be_weights, unclear};
 use crate::fault::{FileFault, UncountableFile, quoted};
 use crate::{CellContent, ReadFlag};

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use aegis_spreadsheets::{ColumnHeading, HeadingKind, RepeatedPeople, SheetRow, name_columns};
 
 use super::column::{Column, ColumnRole};
-use super::form::FormProgram;
 use super::survey::ElectionTable;
+use super::text::form::FormProgram;
 use super::times;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
 use crate::{ReadFlag, RepeatedVoters};

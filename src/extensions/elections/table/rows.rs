@@ -6,7 +6,7 @@ use aegis_spreadsheets::{Sheet, SheetRow};
 use hashbrown::HashSet;
 
 use super::ReadingDoubt;
-use super::form::TableHead;
+use super::text::form::TableHead;
 use super::titles;
 use crate::ReadOptions;
 use crate::fault::{FileFault, LISTED_MAX, UncountableFile, listed};

@@ -1,9 +1,9 @@
 //! Tables with a column for each candidate, and numbers of which the highest is the best.
 
 use super::column::{Column, ColumnRole};
-use super::heading::bracketed;
-use super::scale::speaks_of_scores;
 use super::survey::ElectionTable;
+use super::text::heading::bracketed;
+use super::text::scale::speaks_of_scores;
 use super::voters::unclear;
 use crate::CellContent;
 use crate::fault::{FileFault, quoted};

@@ -2,11 +2,11 @@
 
 use super::column::{Column, ColumnRole};
 use super::discovery;
-use super::heading::names_choice;
 use super::named::named;
 use super::questions::{Certainty, QuestionLayout, TableQuestion, as_choices, unplaced};
 use super::ranks::are_rankings;
 use super::survey::ElectionTable;
+use super::text::heading::names_choice;
 use super::ticks::{are_ticks, has_signs, may_be_motion};
 use super::voters::can_be_weights;
 use crate::fault::{FileFault, listed, quoted};

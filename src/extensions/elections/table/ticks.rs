@@ -6,12 +6,12 @@ use aegis_ledger::count::OptionNo;
 use aegis_spreadsheets::SheetRow;
 
 use super::answers::is_beside_the_vote;
-use super::cells::{NO, is_among, is_word};
 use super::column::{Column, ColumnRole, has_ticks, tick};
-use super::form::FormProgram;
-use super::heading::{bracketed, has_word, rank};
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
+use super::text::cells::{NO, is_among, is_word};
+use super::text::form::FormProgram;
+use super::text::heading::{bracketed, has_word, rank};
 use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, listed, quoted};
 use crate::{CellContent, ReadFlag};

@@ -5,10 +5,10 @@ use std::collections::HashMap;
 use jiff::SignedDuration;
 use jiff::civil::DateTime;
 
-use super::cells::is_time;
 use super::column::ColumnRole;
-use super::heading::letters;
 use super::survey::ElectionTable;
+use super::text::cells::is_time;
+use super::text::heading::letters;
 use crate::fault::UncountableFile;
 
 /// Sorts the lines of each voter, the oldest first, and returns the heading of the times. The lines keep their order if the table

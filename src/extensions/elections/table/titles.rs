@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use aegis_spreadsheets::{HeadingKind, SheetRow};
 
-use super::cells::{is_address, is_date, is_mark, is_time, is_unranked};
-use super::form::TableHead;
-use super::heading::names_choice;
+use super::text::cells::{is_address, is_date, is_mark, is_time, is_unranked};
+use super::text::form::TableHead;
+use super::text::heading::names_choice;
 use crate::ReadFlag;
 use crate::fault::{FileFault, UncountableFile, quoted};
 

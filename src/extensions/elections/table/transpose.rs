@@ -3,12 +3,12 @@
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::{DecodedFile, SheetRow};
 
-use super::cells::is_date;
 use super::column::Column;
-use super::heading::{has_word, is_proper, names_choice};
 use super::ranks;
 use super::rows::COLUMNS_MAX;
 use super::survey::ElectionTable;
+use super::text::cells::is_date;
+use super::text::heading::{has_word, is_proper, names_choice};
 use crate::fault::{FileFault, UncountableFile};
 use crate::{CellContent, FILE_BYTES_MAX, ReadFlag};
 

@@ -4,10 +4,10 @@ use aegis_ledger::count::Weight;
 use aegis_spreadsheets::SheetRow;
 
 use super::column::{Column, ColumnRole};
-use super::form::FormProgram;
-use super::heading::{has_word, numbered};
 use super::questions::TableQuestion;
 use super::survey::ElectionTable;
+use super::text::form::FormProgram;
+use super::text::heading::{has_word, numbered};
 use crate::ReadFlag;
 use crate::amount::{AMOUNT_PPB_MAX, ONE_PPB, amount, decimal_mark};
 use crate::ballots::unweighted;

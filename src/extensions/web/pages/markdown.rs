@@ -5,7 +5,7 @@
 //! source. Everything else appears as typed: HTML, images, link definitions, link titles, entities and backslashes. The
 //! text of a link is always its address.
 //!
-//! `scripts/markdown.js` reads the rendered elements back, and compares them with the signed text. Both files must know
+//! `scripts/drafts/markdown.js` reads the rendered elements back, and compares them with the signed text. Both files must know
 //! the same marks.
 
 use std::fmt;

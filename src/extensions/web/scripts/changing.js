@@ -4,10 +4,10 @@
 // for several requests. A body whose `id` is null gets a random one, so that it applies once however often it is sent.
 
 import { Refused } from '../../../../clients/js/errors.js';
-import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
+import { DRAFT_RETRY_MS, draftRequest } from './drafts/draftpass.js';
 import { replacePart } from './following.js';
 import { localise } from './locale.js';
-import { renewPass } from './pass.js';
+import { renewPass } from './keys/pass.js';
 import { showState } from './reading.js';
 import { fillRefusal } from './refusals.js';
 import { pause, requestPage } from './requests.js';

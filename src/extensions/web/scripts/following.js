@@ -1,7 +1,7 @@
 // Keeps a page up to date, as pages/live.rs describes.
 
 import { localise } from './locale.js';
-import { DENIED, renewPass } from './pass.js';
+import { DENIED, renewPass } from './keys/pass.js';
 import { showState } from './reading.js';
 import { pause, requestPage } from './requests.js';
 

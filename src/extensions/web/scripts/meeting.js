@@ -1,6 +1,6 @@
 // Signs the acts of a meeting, and the proposals that its pages have written, as pages/meetings/form.rs describes.
 
-import { parseExactly } from './digits.js';
+import { parseExactly } from './keys/digits.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 

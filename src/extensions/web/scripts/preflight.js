@@ -2,7 +2,7 @@
 
 import { Key } from '../../../../clients/js/signing.js';
 import { recognise } from './browser.js';
-import { forgetIdentity, readIdentity, saveIdentity } from './identity.js';
+import { forgetIdentity, readIdentity, saveIdentity } from './keys/identity.js';
 import { say } from './messages.js';
 import { pause } from './requests.js';
 

@@ -2,8 +2,8 @@
 
 import { BaseClient } from '../../../../clients/js/base.js';
 import { Inconclusive, Invalid, Refused, Undecided } from '../../../../clients/js/errors.js';
-import { readIdentity } from './identity.js';
-import { fetchWithPass } from './pass.js';
+import { readIdentity } from './keys/identity.js';
+import { fetchWithPass } from './keys/pass.js';
 import { showState } from './reading.js';
 import { askForGenesis, pause } from './requests.js';
 import { differences } from './shown.js';

@@ -1,6 +1,6 @@
 // Signs a proposal that its author has checked.
 
-import { parseExactly } from './digits.js';
+import { parseExactly } from './keys/digits.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 import { showsSettings } from './settings.js';

@@ -1,6 +1,6 @@
 // The script of every page: it signs in, and has the functions that the other scripts share.
 
-import { recogniseReader } from './pass.js';
+import { recogniseReader } from './keys/pass.js';
 
 /**
  * Shows the elements for these states, and hides those for other states.

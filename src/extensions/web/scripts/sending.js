@@ -3,8 +3,8 @@
 import { BaseClient } from '../../../../clients/js/base.js';
 import { Mismatch, Refused, Unanswered, Unserved } from '../../../../clients/js/errors.js';
 import { Key } from '../../../../clients/js/signing.js';
-import { readerIdentity } from './identity.js';
-import { fetchWithPass } from './pass.js';
+import { readerIdentity } from './keys/identity.js';
+import { fetchWithPass } from './keys/pass.js';
 import { showState } from './reading.js';
 import { fillRefusal } from './refusals.js';
 import { pause } from './requests.js';

@@ -1,7 +1,7 @@
 // Compares what a page shows with what the voter would sign.
 
 import { canonical } from '../../../../clients/js/signing.js';
-import { showsMarkdown } from './markdown.js';
+import { showsMarkdown } from './drafts/markdown.js';
 
 /** @typedef {import('../../../../clients/js/base.js').Proposal} Proposal */
 

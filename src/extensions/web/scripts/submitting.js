@@ -1,7 +1,7 @@
 // Sends a proposal that was written in a draft. The node then marks the draft as submitted.
 
-import { draftHeaders } from './draftpass.js';
-import { fetchWithPass } from './pass.js';
+import { draftHeaders } from './drafts/draftpass.js';
+import { fetchWithPass } from './keys/pass.js';
 import { askNode } from './requests.js';
 
 /**

@@ -1,7 +1,7 @@
 // Reads a ballot from the page, signs it, and sends it.
 
 import { Mismatch } from '../../../../clients/js/errors.js';
-import { Challenge } from './challenge.js';
+import { Challenge } from './keys/challenge.js';
 import { figure } from './locale.js';
 import { say } from './messages.js';
 import { enableRanking, rankingOf } from './ranking.js';
@@ -136,7 +136,7 @@ async function cast(form, answer, challenge) {
   const data = new FormData(form);
   const reason = data.get('reason')?.toString().trim() || undefined;
   const confidence = data.has('confidence') ? Number(data.get('confidence')) / 100 : undefined;
-  /** @type {import('./challenge.js').Prepared | undefined} */
+  /** @type {import('./keys/challenge.js').Prepared | undefined} */
   let ballot;
   const receipt = await untilAnswered(form, client, async () => {
     if (!challenge) {

@@ -29,11 +29,11 @@ use self::protocol::{LevelReply, Question, QuestionKind, StandbyReport, encode};
 use self::seats::{Nonce, SeatClaim, SeatHolders};
 use super::member_records::MemberRecords;
 use crate::admission::AdmissionControl;
-use crate::delays::Delays;
 use crate::observe::contacts::Contacts;
 use crate::observe::targets;
 use crate::replica::LedgerReplica;
 use crate::setup::NodeSetup;
+use crate::validators::delays::Delays;
 
 /// The flag that is set on the node while an operator holds the level.
 const HOLD_FLAG: &str = "level-held";

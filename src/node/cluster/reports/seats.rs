@@ -14,7 +14,7 @@ use aegis_storage::Store;
 
 use crate::admission::AdmissionControl;
 use crate::replica::LedgerReplica;
-use crate::validator_links::ValidatorLinks;
+use crate::validators::validator_links::ValidatorLinks;
 
 pub(super) type Nonce = [u8; 16];
 

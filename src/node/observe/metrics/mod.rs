@@ -18,7 +18,7 @@ mod syncs;
 pub(crate) mod values;
 
 pub(crate) use ledger::LedgerMetrics;
-pub(crate) use observers::Observers;
+pub use observers::Observers;
 pub(crate) use raft::snapshot_written;
 pub(crate) use reputations::follow_reputations;
 pub(crate) use sample::{SampledNode, Sources, render, watch};

@@ -8,13 +8,13 @@ use super::raft::RaftObserver;
 use super::seat::SeatMetrics;
 use super::storage::StorageObserver;
 use super::syncs::LongestSync;
-use crate::delays::Delays;
 use crate::observe::traces::Traces;
+use crate::validators::delays::Delays;
 
 /// The observers of a node's components. Create them after the metrics recorder is installed: earlier handles record
 /// nothing.
 #[derive(Clone)]
-pub(crate) struct Observers {
+pub struct Observers {
     raft: Arc<RaftObserver>,
     storage: Arc<StorageObserver>,
     traces: Option<Arc<Traces>>,
@@ -22,7 +22,7 @@ pub(crate) struct Observers {
 
 impl Observers {
     /// Observers that also report to `traces`.
-    pub(crate) fn new(traces: Option<Arc<Traces>>) -> Self {
+    pub fn new(traces: Option<Arc<Traces>>) -> Self {
         Self { raft: Arc::new(RaftObserver::new()), storage: Arc::new(StorageObserver::new()), traces }
     }
 

@@ -7,7 +7,7 @@ use aegis_storage::{AppliedReport, SyncedReport};
 use metrics::Histogram;
 
 use super::syncs::LongestSync;
-use crate::delays::Delays;
+use crate::validators::delays::Delays;
 
 pub(super) struct StorageObserver {
     sync: Histogram,

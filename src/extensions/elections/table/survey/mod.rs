@@ -8,10 +8,10 @@ use hashbrown::HashMap;
 
 use self::subtotals::SubtotalSearch;
 use super::column::{Column, ColumnRole};
-use super::form::{FormHeading, FormProgram};
-use super::heading::numbered;
 use super::lists;
 use super::rows::{COLUMNS_MAX, SkippedRows, TableRows};
+use super::text::form::{FormHeading, FormProgram};
+use super::text::heading::numbered;
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
 use crate::names::key;

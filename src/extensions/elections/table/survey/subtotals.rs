@@ -2,7 +2,7 @@
 
 use aegis_spreadsheets::{SheetRow, is_total};
 
-use crate::table::cells::{is_address, is_time};
+use crate::table::text::cells::{is_address, is_time};
 
 /// A row that has the sums of all ballots above it, or of those since the last such row.
 pub(super) struct Subtotal {

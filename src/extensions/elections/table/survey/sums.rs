@@ -6,9 +6,9 @@ use super::ElectionTable;
 use super::subtotals::{Subtotal, is_near};
 use crate::fault::FileFault;
 use crate::table::ReadingDoubt;
-use crate::table::cells::{is_address, is_time};
 use crate::table::column::{Column, tick};
-use crate::table::heading::is_proper;
+use crate::table::text::cells::{is_address, is_time};
+use crate::table::text::heading::is_proper;
 use crate::{CellContent, ReadFlag};
 
 /// The search ends after so many rows of sums, since each can take another pass over the table.

@@ -1,4 +1,4 @@
 // Edits a draft together with others.
 
 import './reading.js';
-import '../editor.js';
+import '../drafts/editor.js';

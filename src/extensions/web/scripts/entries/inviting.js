@@ -1,4 +1,4 @@
 // Invites people, and creates replacement links.
 
 import './reading.js';
-import '../inviting.js';
+import '../members/inviting.js';

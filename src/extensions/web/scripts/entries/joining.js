@@ -1,4 +1,4 @@
 // Creates a key and joins the cluster.
 
 import './reading.js';
-import '../joining.js';
+import '../members/joining.js';

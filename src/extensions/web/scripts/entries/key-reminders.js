@@ -1,5 +1,5 @@
 // Tells a member about keys that need their attention.
 
 import './reading.js';
-import '../reminders.js';
-import '../mailhint.js';
+import '../keys/reminders.js';
+import '../members/mailhint.js';

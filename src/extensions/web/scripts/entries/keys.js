@@ -2,4 +2,4 @@
 
 import './reading.js';
 import '../acting.js';
-import '../keys.js';
+import '../keys/keys.js';

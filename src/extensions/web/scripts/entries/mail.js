@@ -1,4 +1,4 @@
 // Enters, confirms and deletes a mail address.
 
 import './reading.js';
-import '../mail.js';
+import '../members/mail.js';

@@ -1,4 +1,4 @@
 // Searches for people while their names are typed.
 
 import './reading.js';
-import '../picker.js';
+import '../members/picker.js';

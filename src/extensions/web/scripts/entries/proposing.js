@@ -1,5 +1,5 @@
 // Signs and sends a proposal.
 
 import './reading.js';
-import '../writing.js';
+import '../drafts/writing.js';
 import '../proposing.js';

@@ -1,4 +1,4 @@
 // Makes a recovery code.
 
 import './reading.js';
-import '../code.js';
+import '../keys/code.js';

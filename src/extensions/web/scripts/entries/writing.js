@@ -1,6 +1,6 @@
 // Keeps what is typed into the form for a proposal.
 
 import './reading.js';
-import '../picker.js';
-import '../draftforms.js';
-import '../writing.js';
+import '../members/picker.js';
+import '../drafts/draftforms.js';
+import '../drafts/writing.js';

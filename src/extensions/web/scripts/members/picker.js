@@ -1,0 +1,42 @@
+// Lets the list of a picker follow what is typed into its search field. The chosen people stay in the list.
+
+import { localise } from '../locale.js';
+import { pause, requestPage } from '../requests.js';
+
+// The search waits for a pause in typing of this length.
+const TYPING_MS = 150;
+
+/**
+ * @param {HTMLElement} picker
+ * @param {Document} found
+ */
+function showMatches(picker, found) {
+  const { picker: name = '', type = '' } = picker.dataset;
+  picker.querySelectorAll('.choices label:not(:has(:checked))').forEach((label) => label.remove());
+  const kept = [...picker.querySelectorAll('input')].map((input) => input.checked && input.value);
+  for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (found.querySelectorAll('.choices input'))) {
+    if (!kept.includes(input.value)) {
+      Object.assign(input, { name, type });
+      picker.querySelector('.choices')?.append(input.parentElement ?? '');
+    }
+  }
+  picker.querySelector('[role=status]')?.replaceChildren(found.querySelector('[role=status]')?.textContent ?? '');
+  localise(picker);
+}
+
+for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-picker]'))) {
+  const search = /** @type {HTMLInputElement} */ (picker.querySelector('[type=search]'));
+  picker.querySelector('button')?.remove();
+  search.addEventListener('keydown', (event) => event.key === 'Enter' && event.preventDefault());
+  search.addEventListener('input', async () => {
+    const typed = search.value;
+    await pause(TYPING_MS);
+    const query = new URLSearchParams({ 'person-search': typed, without: picker.dataset.excluded ?? '' });
+    const answer = typed === search.value && await requestPage(`/people?${query}`);
+    const found = answer && (answer.status === 200 ? answer.response : null);
+    document.querySelector('[data-offline]')?.toggleAttribute('hidden', found !== null);
+    if (found && typed === search.value) {
+      showMatches(picker, found);
+    }
+  });
+}
