@@ -9,7 +9,6 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use aegis_answers::schema::one_of;
-use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
 use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::{
@@ -26,7 +25,7 @@ use crate::problem::Problem;
 use crate::server::call::{Call, JSON_DEPTH_MAX};
 use crate::server::declared::method_and_path;
 use crate::server::reply::{HandlerResult, Reply};
-use crate::server::route::{Handler, Route, post};
+use crate::server::route::{Handler, Route};
 
 /// The only field of a request body that is not part of the signed document.
 const SIGNATURE: &str = "signature";
@@ -45,7 +44,7 @@ pub(super) fn routes() -> impl Iterator<Item = Route> {
         } else {
             BodyRule::OptionalJson(BODY_BYTES_MAX)
         };
-        Route { method, ..post(ApiPath::<Raw>::new(path), body, CARRY_OUT) }
+        Route::new(method, path, CARRY_OUT).body(body)
     })
 }
 

@@ -1,7 +1,6 @@
 //! The steps of a proposal's life cycle. The author or an administrator takes them, with a token or a signed command. A
 //! cluster with a committee only accepts signed commands.
 
-use aegis_answers::{ApiPath, Raw};
 use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::{Ordered, STEPS};
 use http::Method;
@@ -13,14 +12,14 @@ use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::declared::method_and_path;
 use crate::server::reply::{HandlerResult, Reply};
-use crate::server::route::{Handler, Route, post};
+use crate::server::route::{Handler, Route};
 
 /// The route of each step.
 pub(super) fn routes() -> impl Iterator<Item = Route> {
     const TAKE: Handler = |call| Box::pin(take_step(call));
     STEPS.iter().map(|(_, step)| {
         let (method, path) = method_and_path(step);
-        Route { method, ..post(ApiPath::<Raw>::new(path), BodyRule::OptionalJson(BODY_BYTES_MAX), TAKE) }
+        Route::new(method, path, TAKE).body(BodyRule::OptionalJson(BODY_BYTES_MAX))
     })
 }
 

@@ -15,10 +15,12 @@ use http::header::AUTHORIZATION;
 use http::request::Parts;
 use http::{HeaderMap, Method};
 use serde::{Deserialize, Serialize};
+use utoipa::openapi::path::Operation;
 
 use super::declared::declared;
 use super::query::Query;
 use super::reply::{HandlerResult, Reply};
+use super::route::Route;
 use crate::backend::{Backend, Consistency, LedgerView, NodeNumber};
 use crate::edge::Edge;
 use crate::page_reader::PageReader;
@@ -41,6 +43,7 @@ pub(crate) struct Call {
     /// The operation's path, which is the same for all base paths.
     path: &'static str,
     operators_read_all: bool,
+    description: Option<fn() -> Operation>,
     body: Bytes,
     /// The caller's address and identity.
     pub(crate) identity: CallerIdentity,
@@ -54,8 +57,7 @@ impl Call {
         edge: Arc<Edge>,
         client: Holder,
         head: Parts,
-        path: &'static str,
-        operators_read_all: bool,
+        route: &Route,
         param: Option<String>,
         body: Bytes,
     ) -> Self {
@@ -63,8 +65,9 @@ impl Call {
             edge,
             head,
             param,
-            path,
-            operators_read_all,
+            path: route.path,
+            operators_read_all: route.operators_read_all,
+            description: route.description,
             body,
             identity: CallerIdentity::of(client),
             space: OnceLock::new(),
@@ -111,7 +114,7 @@ impl Call {
                 self.space.get_or_init(|| space);
             }
         }
-        Ok(parameters)
+        Ok(parameters.described_by(self.description))
     }
 
     /// Limits later reads to a space, unless the parameter `space` names one. Call `query` first.

@@ -134,7 +134,7 @@ async fn run(
         RouteTimeout::WholeState => limits.request_timeout.max(WHOLE_STATE_TIMEOUT),
         RouteTimeout::Unlimited => Duration::MAX,
     };
-    let call = Call::new(Arc::clone(edge), client, head, route.path, route.operators_read_all, param, body);
+    let call = Call::new(Arc::clone(edge), client, head, route, param, body);
     let handled = async {
         if let Some(role) = route.role {
             call.service().require_role(&call.caller(), role).await?;

@@ -7,6 +7,8 @@ use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, ErasureNo, Name, Ordinal, ProposalNo, SpaceId, TokenNo, VoteId};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use utoipa::openapi::RefOr;
+use utoipa::openapi::path::{Operation, Parameter};
 
 use crate::backend::{Consistency, NodeNumber};
 use crate::problem::Problem;
@@ -22,6 +24,7 @@ const CURSOR_BYTES_MAX: usize = 256;
 /// The parameters of a query that have not been read yet.
 pub(crate) struct Query<'a> {
     pairs: Vec<(Cow<'a, str>, Cow<'a, str>)>,
+    description: Option<fn() -> Operation>,
 }
 
 /// The requested page of a list.
@@ -46,11 +49,22 @@ impl<'a> Query<'a> {
             }
             pairs.push((name, value));
         }
-        Ok(Self { pairs })
+        Ok(Self { pairs, description: None })
+    }
+
+    /// With debug assertions, a handler then cannot read a parameter that its description lacks.
+    pub(crate) fn described_by(self, description: Option<fn() -> Operation>) -> Self {
+        Self { description, ..self }
+    }
+
+    fn is_described(&self, name: &str) -> bool {
+        let is_named = |it: &RefOr<Parameter>| matches!(it, RefOr::T(it) if it.name == name);
+        self.description.is_none_or(|operation| operation().parameters.iter().flatten().any(is_named))
     }
 
     /// Reads and removes a parameter. An empty value counts as absent.
     pub(crate) fn take(&mut self, name: &str) -> Option<Cow<'a, str>> {
+        debug_assert!(self.is_described(name), "the OpenAPI document lacks the parameter {name}");
         let position = self.pairs.iter().position(|(known, _)| known == name)?;
         let (_, value) = self.pairs.swap_remove(position);
         Some(value).filter(|value| !value.is_empty())
@@ -104,6 +118,8 @@ impl<'a> Query<'a> {
 
     /// Like [`Query::finish`], for a route that has no fixed default.
     pub(crate) fn finish_optional(mut self) -> Result<Option<Consistency>, Problem> {
+        // Every route accepts it, also those on which it has no effect.
+        self.description = None;
         let consistency = self.take_parsed("consistency", "linearizable or stale", |value| match value {
             "linearizable" => Some(Consistency::Linearizable),
             "stale" => Some(Consistency::Stale),

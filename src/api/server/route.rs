@@ -2,12 +2,13 @@
 
 use std::sync::OnceLock;
 
-use aegis_answers::{ApiPath, BASE};
-use aegis_http::body::BodyRule;
+use aegis_answers::BASE;
+use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::TokenRole;
 use futures::future::BoxFuture;
 use http::Method;
 use metrics::{Counter, Histogram};
+use utoipa::openapi::path::{HttpMethod, Operation};
 
 use super::call::Call;
 use super::reply::HandlerResult;
@@ -31,9 +32,57 @@ pub(crate) struct Route {
     /// Whether an operator's token reads the data of all spaces here, and not only what it may read elsewhere.
     pub(crate) operators_read_all: bool,
     pub(crate) handler: Handler,
+    /// The handler's description. The operations that the ledger declares have none.
+    pub(crate) description: Option<fn() -> Operation>,
 }
 
 impl Route {
+    pub(crate) fn new(method: Method, path: &'static str, handler: Handler) -> Self {
+        let has_body = method == Method::POST || method == Method::PUT;
+        Self {
+            method,
+            path,
+            under: PathBase::Base,
+            body: if has_body { BodyRule::Json(BODY_BYTES_MAX) } else { BodyRule::Nothing },
+            time_limit: RouteTimeout::Request,
+            role: None,
+            operators_read_all: false,
+            handler,
+            description: None,
+        }
+    }
+
+    pub(crate) fn declared<D: utoipa::Path>(path: &'static str, handler: Handler) -> Self {
+        let method = match D::methods()[..] {
+            [HttpMethod::Get] => Method::GET,
+            [HttpMethod::Post] => Method::POST,
+            [HttpMethod::Put] => Method::PUT,
+            [HttpMethod::Delete] => Method::DELETE,
+            _ => unreachable!("a handler has one of these methods"),
+        };
+        Self { description: Some(D::operation), ..Self::new(method, path, handler) }
+    }
+
+    pub(crate) fn body(self, body: BodyRule) -> Self {
+        Self { body, ..self }
+    }
+
+    pub(crate) fn whole_state(self) -> Self {
+        Self { time_limit: RouteTimeout::WholeState, ..self }
+    }
+
+    pub(crate) fn unlimited(self) -> Self {
+        Self { time_limit: RouteTimeout::Unlimited, ..self }
+    }
+
+    pub(crate) fn operator_only(self) -> Self {
+        Self { role: Some(TokenRole::Operator), ..self }
+    }
+
+    pub(crate) fn open_to_operators(self) -> Self {
+        Self { operators_read_all: true, ..self }
+    }
+
     /// The whole path, as in the OpenAPI document.
     pub(crate) fn documented_path(&self) -> String {
         let base = match self.under {
@@ -60,46 +109,6 @@ pub(crate) enum PathBase {
     /// Below both base paths.
     Base,
     Root,
-}
-
-pub(crate) fn get<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route {
-        method: Method::GET,
-        path: path.template(),
-        under: PathBase::Base,
-        body: BodyRule::Nothing,
-        time_limit: RouteTimeout::Request,
-        role: None,
-        operators_read_all: false,
-        handler,
-    }
-}
-
-/// A GET request that may read the whole state.
-pub(crate) fn get_all<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route { time_limit: RouteTimeout::WholeState, ..get(path, handler) }
-}
-
-/// A GET request that may take as long as it makes progress.
-pub(crate) fn get_unlimited<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route { time_limit: RouteTimeout::Unlimited, ..get(path, handler) }
-}
-
-/// A GET request outside the API's base paths.
-pub(crate) fn root<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route { under: PathBase::Root, ..get(path, handler) }
-}
-
-pub(crate) fn delete<A>(path: ApiPath<A>, handler: Handler) -> Route {
-    Route { method: Method::DELETE, ..get(path, handler) }
-}
-
-pub(crate) fn post<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Route {
-    Route { method: Method::POST, body, ..get(path, handler) }
-}
-
-pub(crate) fn put<A>(path: ApiPath<A>, body: BodyRule, handler: Handler) -> Route {
-    Route { method: Method::PUT, ..post(path, body, handler) }
 }
 
 /// A route with its metrics. They are created with the first request.
