@@ -68,7 +68,6 @@ pub use aegis_crypto::claims::{AgentType, BallotAnswer, Rank, Step};
 pub use appeals::APPELLANTS_MAX;
 pub use approvals::approvers::Lapse;
 pub use approvals::overrides::{OverrideRecord, SignedOverride};
-pub use approvals::rules::APPROVAL_RULES_MAX;
 pub use authority::attested::{Attested, BoundKey, UnprovenKey};
 pub use authority::operation::{ACT_LIST_MAX, ACT_TEXT_BYTES_MAX, Argument, Form, OperationSpec, STEPS, Seconds};
 pub use authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey};
@@ -124,7 +123,6 @@ pub use memory::support::SupportFigures;
 pub use memory::tally::{FLAGGED_SHARE_VOTERS_MIN, OutstandingVotes, TallyRules};
 pub use people::agents::{RETIRED_KEYS_BY_AGENT_MAX, RETIRED_KEYS_MAX, Registration, WEIGHT_MAX};
 pub use people::custody::refusing_key;
-pub use people::deciders::OBJECTION_S;
 pub use people::groups::GROUPS_MAX;
 pub use people::guests::GuestKeyRecord;
 pub use people::invitations::SignedInvitation;
@@ -151,13 +149,12 @@ pub use results::FullResult;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 pub use rules::policy::{
-    FALLBACK_ROUND, NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
-    initial_policies_digest,
+    FALLBACK_ROUND, NAMED_MAX, Policy, ROUNDS_MAX, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S, initial_policies_digest,
 };
-pub use rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
+pub use rules::report_weights::ReportWeights;
 pub use rules::requirement::{LeadRule, Requirement, ShareBase, ShareComparison};
 pub use rules::safeguards::SupportRule;
-pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
+pub use rules::secret::SECRET_BALLOTS_MIN;
 pub use rules::tiers::TierSet;
 pub use rules::track_record::TrackRecord;
 pub use schedules::{ScheduleRecord, Series};
@@ -174,12 +171,10 @@ pub use signers::file::{FileRequest, FileSettings};
 pub use signers::format::{Decided, Message, Submission};
 pub use signers::jwt::{DECISIONS_SIGNER, JwtRequest, JwtSettings};
 pub use signers::kind::{SignatureRequest, SignerKind};
-pub use signers::lifecycle::SIGNINGS_MAX;
 pub use signers::safe::{SafeAction, SafeRequest, SafeSettings, Wallet};
 pub use signers::sessions::REJOIN_MS;
 pub use signers::ssh::{SshRequest, SshSettings};
 pub use signers::subject::{SignerProposal, SignerSubject};
-pub use signers::submission::SIGNERS_MAX;
 pub use tables::archive::{Archive, ArchiveError, Change, RowGroup, RowVersion, ScanOrder, Visitor};
 pub use tables::ballot_form::BallotForm;
 pub use tables::duties;
@@ -235,7 +230,7 @@ pub use types::principal::{AuthorizedGroup, Principal};
 pub use types::salted::{salted, without_salt};
 pub use types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
 pub use types::tally_version::{
-    MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
-    SETTINGS_TALLY_VERSION, is_safeguarded_tally_version, is_secret_tally_version, opening_tally_version,
+    MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION,
+    is_safeguarded_tally_version, is_secret_tally_version, opening_tally_version,
 };
-pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX};
+pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, Tier};

@@ -5,13 +5,13 @@ use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use aegis_drafting::{DeletionList, FOLDER, write_folder_backup};
+use aegis_ledger::{Genesis, query};
 use aegis_node::disk::data_folder::marked_as_set_back;
 use aegis_node::stopped::{LogTail, read};
-use jiff::Timestamp;
-use serde::{Deserialize, Serialize};
-use aegis_ledger::{Genesis, Record as _, query};
 use aegis_storage::write_later_snapshot;
 use anyhow::Result;
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
 
 use crate::backup_file::{BackupHead, BackupPart, BackupWriter};
 use crate::log_end::LogEnd;

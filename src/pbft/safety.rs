@@ -348,7 +348,7 @@ impl Safety {
     }
 
     /// The signed view change to the promised view, if that view has not started.
-    pub fn signed_view_change(&self) -> Option<Draft> {
+    pub(crate) fn signed_view_change(&self) -> Option<Draft> {
         self.view_change.clone().map(|signed| Draft::ViewChange {
             view: self.promised,
             stable: signed.stable,

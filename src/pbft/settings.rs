@@ -6,14 +6,14 @@ pub const WINDOW: u64 = 128;
 
 /// There is a checkpoint at every multiple of this sequence number. The window contains several of them, so the
 /// validators can go on while a checkpoint becomes stable.
-pub const CHECKPOINT_INTERVAL: u64 = 32;
+pub(crate) const CHECKPOINT_INTERVAL: u64 = 32;
 
 /// The maximum number of messages that are kept for each seat because they are for a later view or just above the high
 /// watermark. The oldest messages are dropped first. Their sender repeats them.
 pub const EARLY_PER_SEAT_MAX: usize = 256;
 
 /// The maximum number of sequence numbers whose votes are repeated at once.
-pub const RESENT_MAX: usize = 32;
+pub(crate) const RESENT_MAX: usize = 32;
 
 /// The number of delayed proposals in a row after which a primary is replaced.
 pub const SLOW_PROPOSALS_MAX: u32 = 8;

@@ -9,7 +9,7 @@ use thiserror::Error;
 /// The maximum size of a statement.
 pub const STATEMENT_BYTES_MAX: usize = 16 * 1024;
 /// The maximum size of an attachment.
-pub const ATTACHMENT_BYTES_MAX: usize = 192 * 1024;
+pub(crate) const ATTACHMENT_BYTES_MAX: usize = 192 * 1024;
 
 /// A statement about a closing, with an attachment that is needed to check the statement.
 ///

@@ -37,11 +37,11 @@ use crate::identity::{CertifiedName, CertifiedNameError};
 use crate::{ClusterId, NodeId};
 
 /// How long a node's certificate is valid.
-pub const NODE_VALIDITY: Duration = Duration::days(3652);
+pub(crate) const NODE_VALIDITY: Duration = Duration::days(3652);
 /// How long a certificate for clients is valid: an hour less than 825 days.
-pub const CLIENTS_VALIDITY: Duration = Duration::hours(825 * 24 - 2);
+pub(crate) const CLIENTS_VALIDITY: Duration = Duration::hours(825 * 24 - 2);
 /// How long the authority's certificate is valid.
-pub const AUTHORITY_VALIDITY: Duration = Duration::days(7305);
+pub(crate) const AUTHORITY_VALIDITY: Duration = Duration::days(7305);
 /// How far in the past the validity of a new certificate begins, because the clocks of nodes differ.
 const BACKDATED: Duration = Duration::hours(1);
 /// The names of the local machine, which every certificate contains in addition to the given names.

@@ -20,7 +20,7 @@ pub struct Backoff {
 
 impl Backoff {
     /// Returns the longest pause after `failures` failures in a row.
-    pub fn ceiling(&self, failures: u32) -> Duration {
+    pub(crate) fn ceiling(&self, failures: u32) -> Duration {
         let factor = 1_u32.checked_shl(failures).unwrap_or(u32::MAX);
         self.base.saturating_mul(factor).min(self.cap)
     }

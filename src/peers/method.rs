@@ -101,7 +101,7 @@ impl PeerMethod {
     }
 
     /// The largest answer, in bytes.
-    pub const fn response_bytes_max(self) -> usize {
+    pub(crate) const fn response_bytes_max(self) -> usize {
         self.response_bytes_max
     }
 }

@@ -29,7 +29,7 @@ use crate::types::number::Ratio;
 use crate::types::principal::{AuthorizedGroup, Permission, Principal};
 
 /// The maximum number of rules in a space, including ended ones.
-pub const APPROVAL_RULES_MAX: usize = 100;
+pub(crate) const APPROVAL_RULES_MAX: usize = 100;
 
 input! {
     /// Define who must approve requests that name this rule

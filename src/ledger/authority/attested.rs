@@ -57,7 +57,7 @@ impl<'k> BoundKey<'k> {
 
     /// Like [`BoundKey::verify_for`], but uses a cache of verified signatures.
     /// Fails in the same cases as [`BoundKey::verify_for`].
-    pub fn verify_for_with(
+    pub(crate) fn verify_for_with(
         self,
         agent: &AgentId,
         genesis: &Genesis,

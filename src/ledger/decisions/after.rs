@@ -75,7 +75,7 @@ impl ProposalRecord {
     }
 
     /// Returns the first time at which an approved decision can be carried out.
-    pub fn executable_from(&self) -> LedgerTime {
+    pub(crate) fn executable_from(&self) -> LedgerTime {
         let delay_s = self.frozen.as_ref().map_or(0, |frozen| frozen.policy.implementation_delay_s);
         let from = self.implemented_from.or_else(|| {
             let closed = self.closed.as_ref()?;

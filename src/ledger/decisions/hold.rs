@@ -30,7 +30,7 @@ impl FrozenTerms {
 
 impl ProposalRecord {
     /// Returns the time at which the hold of a standing vote ends if it keeps passing. This can be after the deadline.
-    pub fn hold_ends(&self) -> Option<LedgerTime> {
+    pub(crate) fn hold_ends(&self) -> Option<LedgerTime> {
         let frozen = self.frozen.as_ref()?;
         Some(frozen.hold_ends(self.passing_since?, frozen.counting.hold_s?, self.is_second))
     }

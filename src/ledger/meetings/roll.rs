@@ -132,7 +132,7 @@ impl<'a> Roll<'a> {
     }
 
     /// Returns those who are present or represented.
-    pub fn attending(&self) -> impl Iterator<Item = &'a AgentId> {
+    pub(crate) fn attending(&self) -> impl Iterator<Item = &'a AgentId> {
         self.present.iter().chain(&self.represented).copied()
     }
 

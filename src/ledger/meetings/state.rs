@@ -331,7 +331,7 @@ impl Meeting {
         self.plan.chair == *id || self.plan.deputy.as_ref() == Some(id)
     }
 
-    pub fn is_officer(&self, id: &AgentId) -> bool {
+    pub(crate) fn is_officer(&self, id: &AgentId) -> bool {
         self.plan.officers().any(|officer| officer == id)
     }
 

@@ -174,7 +174,7 @@ impl Tally {
     }
 
     /// The voting power for a choice.
-    pub const fn power_of(&self, choice: Choice) -> u128 {
+    pub(crate) const fn power_of(&self, choice: Choice) -> u128 {
         choice.slot(self.power)
     }
 
@@ -189,7 +189,7 @@ impl Tally {
     }
 
     /// The voting power of all ballots that are not excluded, including abstentions.
-    pub fn power_cast(&self) -> u128 {
+    pub(crate) fn power_cast(&self) -> u128 {
         self.power.iter().fold(self.options.power, |sum, power| sum.saturating_add(*power))
     }
 

@@ -37,7 +37,7 @@ use crate::types::principal::AuthorizedGroup;
 
 /// The time in seconds before a list by administrators takes effect, and before a key counts that somebody else has
 /// added to a decider.
-pub const OBJECTION_S: u64 = 7 * 86_400;
+pub(crate) const OBJECTION_S: u64 = 7 * 86_400;
 /// The maximum number of refusals that a list needs to be dropped, even if far more agents decide.
 const REFUSALS_MAX: usize = 1_000;
 /// The minimum number of electors in a cluster with several spaces while no deciders are named.

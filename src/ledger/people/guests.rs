@@ -90,7 +90,7 @@ impl GuestKeyRecord {
     }
 
     /// The key with the statements that bind it to the guest.
-    pub fn into_key(self) -> AgentKey {
+    pub(crate) fn into_key(self) -> AgentKey {
         let (attestation, proof) = self.bond.statements(&self.key.public_key().kid());
         AgentKey { key: self.key, attestation, proof }
     }

@@ -27,7 +27,7 @@ pub const ROUNDS_MAX: u32 = 20;
 /// The maximum number of agents that a policy may name as reviewers, or as trusted.
 pub const NAMED_MAX: usize = 100;
 /// The smallest number of trusted agents that a policy may name, if it names any.
-pub const TRUSTED_MIN: usize = 5;
+pub(crate) const TRUSTED_MIN: usize = 5;
 /// The deepest nesting of a policy's document.
 const DEPTH_MAX: u8 = 16;
 
@@ -228,7 +228,7 @@ impl Policy {
     }
 
     /// The policies that every genesis names.
-    pub fn all_initial() -> Vec<Self> {
+    pub(crate) fn all_initial() -> Vec<Self> {
         let of_categories = Category::ALL.map(Self::initial);
         let presets = [Self::safety(), Self::safety_critical()];
         of_categories.into_iter().chain(presets).collect()
@@ -310,7 +310,7 @@ impl Policy {
     }
 
     /// Returns true if other evidence than equivocation may exclude ballots from a tally.
-    pub fn flags_alter_tallies(&self) -> bool {
+    pub(crate) fn flags_alter_tallies(&self) -> bool {
         self.method == Method::ConfidenceWeighted || self.reputation_threshold > Ppb(0)
     }
 

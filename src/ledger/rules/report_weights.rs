@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::types::number::{Ppb, decimal};
 
 /// The field of a `configuration_change` that sets the weights.
-pub const REPORT_WEIGHTS_FIELD: &str = "report_weights";
+pub(crate) const REPORT_WEIGHTS_FIELD: &str = "report_weights";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -65,7 +65,7 @@ impl Requirement {
 
     /// Returns the requirement from [`FALLBACK_ROUND`](crate::FALLBACK_ROUND) on.
     #[must_use]
-    pub fn or_lead(self) -> Self {
+    pub(crate) fn or_lead(self) -> Self {
         let is_half_too_little = self.share == Ratio::HALF && self.comparison == ShareComparison::MoreThan;
         let is_above_half = self.share.exceeds_half() && self.share.is_short();
         if is_half_too_little || is_above_half || self.lead == Some(LeadRule::Needed) {

@@ -26,7 +26,7 @@ pub struct TrackRecord {
 
 impl TrackRecord {
     /// No record gives more power than this.
-    pub const POWER_MAX: Ppb = Ppb::whole(4);
+    pub(crate) const POWER_MAX: Ppb = Ppb::whole(4);
 
     /// Adds or corrects the answer to a proposal. `None` removes it.
     pub(crate) fn set(&mut self, proposal: ProposalNo, is_right: Option<bool>) {

@@ -89,7 +89,7 @@ impl Decided {
     }
 
     /// Returns the end of the appeal window and of the policy's delay.
-    pub fn valid_from(&self) -> LedgerTime {
+    pub(crate) fn valid_from(&self) -> LedgerTime {
         let policy = self.terms.as_ref().map(|terms| &terms.policy);
         let delay_s = policy.map_or(0, |policy| policy.implementation_delay_s);
         self.statement.final_after.plus_s(delay_s)

@@ -29,7 +29,7 @@ use crate::types::principal::AuthorizedGroup;
 use crate::types::signing::SignatureId;
 
 /// The maximum number of unfinished signatures in a cluster.
-pub const SIGNINGS_MAX: usize = 1_000;
+pub(crate) const SIGNINGS_MAX: usize = 1_000;
 
 input! {
     /// Ask for a threshold signature of a decision

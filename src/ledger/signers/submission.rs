@@ -28,7 +28,7 @@ use crate::types::principal::{AuthorizedGroup, Permission, Principal};
 use crate::types::signing::SignatureId;
 
 /// The maximum number of signers in a space.
-pub const SIGNERS_MAX: usize = 100;
+pub(crate) const SIGNERS_MAX: usize = 100;
 
 input! {
     /// Allow signers, whose cryptography is not yet reviewed

@@ -179,7 +179,7 @@ pub struct SpaceId(String);
 
 impl SpaceId {
     /// The length in characters.
-    pub const CHARS: usize = 16;
+    pub(crate) const CHARS: usize = 16;
 
     /// Wraps a new id. `hex` must have `CHARS` hexadecimal digits.
     pub(crate) const fn drawn(hex: String) -> Self {

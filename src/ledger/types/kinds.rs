@@ -148,7 +148,7 @@ words! {
 
 impl Category {
     /// The name of the policy that a new cluster uses for this category.
-    pub fn first_policy(self) -> Name {
+    pub(crate) fn first_policy(self) -> Name {
         self.as_str().parse().expect("a category's name is valid")
     }
 }
@@ -288,7 +288,7 @@ words! {
 
 impl EvidenceKind {
     /// Returns true if this evidence lowers the agent's reputation.
-    pub const fn penalises(self) -> bool {
+    pub(crate) const fn penalises(self) -> bool {
         match self {
             Self::Equivocation | Self::ExtremeConfidence | Self::ThinJustification => true,
             Self::LowReputation | Self::Analysed | Self::AlwaysTheSame | Self::SharedJustification | Self::Lockstep => {

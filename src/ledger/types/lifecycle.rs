@@ -68,7 +68,7 @@ impl Status {
     }
 
     /// Returns true if [`TRANSITIONS`] has a transition from this status to `to`.
-    pub fn leads_to(self, to: Self) -> bool {
+    pub(crate) fn leads_to(self, to: Self) -> bool {
         TRANSITIONS.iter().any(|step| (step.from, step.to) == (self, to))
     }
 

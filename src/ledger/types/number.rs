@@ -61,7 +61,7 @@ impl Ppb {
     }
 
     /// Returns the square root of an integer, truncated to nine decimals.
-    pub fn sqrt_of(whole: u32) -> Self {
+    pub(crate) fn sqrt_of(whole: u32) -> Self {
         let scaled = u128::from(whole).saturating_mul(1_000_000_000_000_000_000);
         Self(u64::try_from(scaled.isqrt()).unwrap_or(u64::MAX))
     }
@@ -195,7 +195,7 @@ impl Ratio {
     }
 
     /// Returns true if the ratio is greater than one half.
-    pub const fn exceeds_half(self) -> bool {
+    pub(crate) const fn exceeds_half(self) -> bool {
         self.numerator > self.denominator.saturating_sub(self.numerator)
     }
 

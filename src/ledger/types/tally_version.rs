@@ -13,7 +13,7 @@ pub const SECRET_SETTINGS_TALLY_VERSION: u32 = 5;
 pub const MEETING_TALLY_VERSION: u32 = 8;
 const MEETING_DEPARTURES_TALLY_VERSION: u32 = 9;
 /// Like [`MEETING_TALLY_VERSION`], for secret votes.
-pub const SECRET_MEETING_TALLY_VERSION: u32 = 10;
+pub(crate) const SECRET_MEETING_TALLY_VERSION: u32 = 10;
 /// The version of the counting rules for votes that need a majority of those present, from level 8 on.
 const PRESENT_TALLY_VERSION: u32 = 11;
 const PRESENT_DEPARTURES_TALLY_VERSION: u32 = 12;

@@ -11,9 +11,9 @@ use crate::types::number::Ratio;
 /// The maximum number of sets of tiers in a space.
 pub const TIER_SETS_MAX: usize = 16;
 /// The maximum number of proposals in one author's window. Each new proposal reads all of them.
-pub const WINDOW_PROPOSALS_MAX: usize = 1_000;
+pub(crate) const WINDOW_PROPOSALS_MAX: usize = 1_000;
 /// The maximum number of tiers in a set.
-pub const TIERS_MAX: usize = 8;
+pub(crate) const TIERS_MAX: usize = 8;
 /// The greatest amount at which a tier can begin. Every JSON library reads it exactly.
 pub const TIER_AMOUNT_MAX: u64 = 1_000_000_000_000_000;
 

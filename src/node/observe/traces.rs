@@ -128,7 +128,7 @@ impl HttpClient for Sender {
 
 impl Traces {
     /// Starts tracing, if the environment names a collector.
-    pub fn from_environment(node: &str) -> Result<Option<Arc<Self>>> {
+    pub(crate) fn from_environment(node: &str) -> Result<Option<Arc<Self>>> {
         let Some(endpoint) = endpoint() else {
             return Ok(None);
         };

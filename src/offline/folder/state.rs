@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::RemedyCommand;
+use aegis_config::Settings;
 use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{Genesis, SeatRecord};
 use aegis_node::api_certificate::ApiCertificate;
@@ -14,11 +15,10 @@ use aegis_storage::{DataReplacement, has_data, is_in_use, replaced_folders};
 use anyhow::{Result, ensure};
 use rustix::fs::statvfs;
 use serde::{Deserialize, Serialize};
-use aegis_config::Settings;
 
 use super::data::ConfiguredNode;
-use crate::{StoredData, store_folder};
 use super::{ABANDONED, CONFIG, GENESIS, SEAT_KEY, STORE};
+use crate::{StoredData, store_folder};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FolderState {

@@ -93,12 +93,12 @@ pub(crate) fn voter_of(row_key: &[u8]) -> Option<&[u8]> {
 }
 
 /// The key of a ballot in the table of ballots by voter.
-pub fn voter_vote(voter: &AgentId, vote: VoteId) -> Vec<u8> {
+pub(crate) fn voter_vote(voter: &AgentId, vote: VoteId) -> Vec<u8> {
     [voter_proposal(voter, vote.proposal), vote.number.to_be_bytes().to_vec()].concat()
 }
 
 /// The common prefix of a voter's ballots on one proposal.
-pub fn voter_proposal(voter: &AgentId, proposal: ProposalNo) -> Vec<u8> {
+pub(crate) fn voter_proposal(voter: &AgentId, proposal: ProposalNo) -> Vec<u8> {
     [prefixed(voter.as_str()), proposal.0.to_be_bytes().to_vec()].concat()
 }
 
@@ -182,12 +182,12 @@ pub fn retention(space: Option<&SpaceId>, category: Category) -> Vec<u8> {
 }
 
 /// The key of an override. Overrides are sorted by the time of their signature.
-pub fn signed_override(signed_at: LedgerTime, statement: &Digest) -> Vec<u8> {
+pub(crate) fn signed_override(signed_at: LedgerTime, statement: &Digest) -> Vec<u8> {
     [&signed_at.0.to_be_bytes()[..], statement.as_bytes()].concat()
 }
 
 /// The common prefix of all evidence against an agent on a proposal.
-pub fn evidence_of(proposal: ProposalNo, agent: &AgentId) -> Vec<u8> {
+pub(crate) fn evidence_of(proposal: ProposalNo, agent: &AgentId) -> Vec<u8> {
     [&proposal.0.to_be_bytes()[..], &prefixed(agent.as_str())].concat()
 }
 

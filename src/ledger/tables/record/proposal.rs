@@ -78,7 +78,7 @@ pub struct Safeguards {
 
 impl FrozenTerms {
     /// Whether a voter's ballots are ranked, so a second, different ballot is not evidence of equivocation.
-    pub fn ranks_ballots(&self) -> bool {
+    pub(crate) fn ranks_ballots(&self) -> bool {
         Level::of_tally(self.tally_version).ranks_ballots()
     }
 

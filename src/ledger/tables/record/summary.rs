@@ -90,7 +90,7 @@ impl AgentSummary {
     }
 
     /// Returns the key with this thumbprint, if the agent has it.
-    pub fn key_named(&self, kid: &Kid) -> Option<&PublicKey> {
+    pub(crate) fn key_named(&self, kid: &Kid) -> Option<&PublicKey> {
         self.keys().find(|key| key.kid() == kid).map(HeldKey::public_key)
     }
 
