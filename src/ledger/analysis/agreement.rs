@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::bits::Bits;
-use crate::types::ids::AgentId;
-use crate::types::number::{Ppb, Ratio};
+use crate::types::{AgentId, Ppb, Ratio};
 
 /// How often two voters agree on the proposals that they share: those on which both took a side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

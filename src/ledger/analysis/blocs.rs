@@ -7,8 +7,7 @@
 
 use super::agreement::{Agreement, PairAgreement};
 use super::bits::Bits;
-use crate::types::ids::AgentId;
-use crate::types::number::Ratio;
+use crate::types::{AgentId, Ratio};
 
 /// The maximum number of steps of a search. Each set of voters that the search tries to extend is a step, and so is
 /// each member of a bloc that it finds. This limits both the time and the size of the result.

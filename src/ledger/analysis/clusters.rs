@@ -11,7 +11,7 @@ use std::num::NonZeroUsize;
 use serde::Serialize;
 
 use super::agreement::Agreement;
-use crate::types::ids::AgentId;
+use crate::types::AgentId;
 
 /// Groups of voters who agree more with each other than with others.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

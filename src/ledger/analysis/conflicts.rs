@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::figures::count;
 use super::history::{Ending, History};
-use crate::types::number::{Ppb, Ratio};
+use crate::types::{Ppb, Ratio};
 
 /// The number of decisions on which the voters were divided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

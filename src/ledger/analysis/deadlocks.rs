@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::figures::count;
 use super::history::{Ending, History, RollCallFigures};
 use super::panel::Panel;
-use crate::types::ids::AgentId;
+use crate::types::AgentId;
 
 /// The maximum number of pairs of opponents in a result.
 pub const OPPOSITIONS_MAX: usize = 10;

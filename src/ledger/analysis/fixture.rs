@@ -9,7 +9,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 
 use super::{ElectorVote, Ending, History, Panel, PanelCriteria, RollCall, Side, VOTERS_MAX};
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
+use crate::types::{AgentId, LedgerTime, ProposalNo};
 
 pub(super) fn voter(row: usize) -> AgentId {
     format!("v{row:03}").parse().unwrap()

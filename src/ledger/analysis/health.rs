@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::figures::{count, mean};
-use crate::rules::policy::Policy;
-use crate::types::number::Ppb;
+use crate::rules::Policy;
+use crate::types::Ppb;
 
 /// Totals since the cluster began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]

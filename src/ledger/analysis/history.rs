@@ -4,10 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use super::figures::count;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::number::Ppb;
+use crate::types::{AgentId, Choice, LedgerTime, Outcome, Ppb, ProposalNo};
 
 /// How the voting on a proposal ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,8 +9,7 @@ use std::num::NonZeroUsize;
 
 use super::fixture::{everyone, history, voter};
 use super::{Agreement, History};
-use crate::types::ids::AgentId;
-use crate::types::number::Ratio;
+use crate::types::{AgentId, Ratio};
 
 const VOTES: &str = include_str!("../../../tests/data/house-votes-84.csv");
 

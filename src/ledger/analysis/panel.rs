@@ -12,8 +12,7 @@ use super::bits::Bits;
 use super::blocs::TooDense;
 use super::figures::count;
 use super::history::{History, Side, VoterHistory};
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::number::Ratio;
+use crate::types::{AgentId, ProposalNo, Ratio};
 
 /// The maximum number of voters in a panel.
 pub const VOTERS_MAX: usize = 1_000;

@@ -6,8 +6,7 @@ use serde::Serialize;
 
 use super::History;
 use super::figures::count;
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::number::Ppb;
+use crate::types::{AgentId, Ppb, ProposalNo};
 
 /// The share of electors who voted. Abstentions count as votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

@@ -6,8 +6,7 @@ use serde::Serialize;
 
 use super::figures::count;
 use super::{Clusters, Conflicts, Deadlocks, Health, History, Lateness, Panel, Sample, Turnout};
-use crate::types::ids::AgentId;
-use crate::types::number::{Ppb, Ratio};
+use crate::types::{AgentId, Ppb, Ratio};
 
 /// The thresholds that a summary uses. The defaults are in parentheses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,8 +6,7 @@ use serde::Serialize;
 
 use super::figures::{count, mean, median};
 use super::history::{CastVote, History, VoterHistory};
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::number::Ppb;
+use crate::types::{AgentId, Ppb, ProposalNo};
 
 /// The share of the voting period that had passed when ballots were cast: 0 is the opening, 1 the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -60,7 +59,7 @@ impl History {
 mod tests {
     use super::super::fixture::{calls, history_of, voter};
     use super::*;
-    use crate::types::ids::LedgerTime;
+    use crate::types::LedgerTime;
 
     #[test]
     fn lateness_is_a_share_of_the_voting_period() {

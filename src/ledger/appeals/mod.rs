@@ -6,22 +6,14 @@
 //! decide within the review period, the electors vote again if more have appealed than supported the decision. Otherwise
 //! it is upheld. The decision after a second vote is final.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AppealDecision, AppealRecord, Appellant, ClosingRecord, FrozenTerms, ProposalRecord, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{AgentId, LedgerTime, Ordinal, ProposalNo};
-use crate::types::kinds::RoundCause;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, AppealDecision, AppealRecord, Appellant, ArchiveError, ClosingRecord, CommandError, CommandResult,
+    FrozenTerms, ProposalRecord, Table, Transaction, key,
+};
+use crate::types::{AgentId, AuthorizedGroup, LedgerTime, Level, Ordinal, Principal, ProposalNo, RoundCause, Status};
 
 /// The number of appellants whose grounds are kept.
 pub const APPELLANTS_MAX: usize = 100;

@@ -11,21 +11,15 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::documents::ballot::CheckedBallot;
-use crate::documents::document::read_document_text;
-use crate::memory::state::Ledger;
-use crate::memory::state::voting::Voting;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
+use crate::documents::{CheckedBallot, read_document_text};
+use crate::memory::{Ledger, Voting};
+use crate::refusals::{Reason, Refusal};
 use crate::results::RoundResult;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{AgentSummary, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord};
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, AgentNo, Name, ProposalNo, VoteId};
-use crate::types::kinds::{Method, Outcome};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
+use crate::tables::{
+    AgentSummary, ArchiveError, CommandError, DepartureCause, FrozenTerms, ProposalRecord, RetiredKeyRecord,
+    Transaction,
+};
+use crate::types::{AgentId, AgentNo, Choice, Level, Method, Name, Outcome, ProposalNo, Status, VoteId};
 
 /// The reason why an approval is no longer valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

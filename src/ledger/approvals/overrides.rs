@@ -9,22 +9,16 @@ use aegis_crypto::claims::OverrideClaims;
 use aegis_crypto::{Digest, Jws, PublicKey, Signatures, Typ};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{ArgumentValue as _, Caller, Operation, OperationSpec, check_text, input};
-use crate::authority::permission::{PermissionSubject, forbidden};
-use crate::authority::signed::{STATEMENT_BYTES_MAX, check_times};
-use crate::memory::state::Ledger;
-use crate::memory::state::approval_rules::ApprovalRuleRecord;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentSummary, RetiredKeyRecord, key, record};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, LedgerTime, Name};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{
+    ArgumentValue as _, Caller, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, check_text,
+    check_times, forbidden, input,
+};
+use crate::memory::{ApprovalRuleRecord, Ledger};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, AgentSummary, ArchiveError, CommandError, CommandResult, RetiredKeyRecord, Transaction, key, record,
+};
+use crate::types::{AgentId, AuthorizedGroup, EventKind, LedgerTime, Level, Name, Principal};
 
 /// The maximum length of a request's document that is stored with an override, in bytes.
 const DOCUMENT_BYTES_MAX: usize = 64 * 1024;

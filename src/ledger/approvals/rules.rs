@@ -7,26 +7,15 @@
 
 pub(crate) mod required;
 
-use crate::authority::operation::{ArgumentValue as _, Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::document::{Document, Electorate};
-use crate::documents::settings::{NamedRule, ProposalSettings};
-use crate::memory::state::Ledger;
-use crate::memory::state::approval_rules::ApprovalRuleRecord;
-use crate::memory::state::voting::Voting;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::authority::{ArgumentValue as _, Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::documents::{Document, Electorate, NamedRule, ProposalSettings};
+use crate::memory::{ApprovalRuleRecord, Ledger, Voting};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, ArchiveError, CommandError, CommandResult, Transaction};
 use crate::tiers::tiers_for;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::number::Ratio;
-use crate::types::principal::{AuthorizedGroup, Permission, Principal};
+use crate::types::{
+    AgentId, AuthorizedGroup, Choice, Level, Name, Permission, Principal, ProposalNo, Ratio, Role, SpaceId,
+};
 
 /// The maximum number of rules in a space, including ended ones.
 pub(crate) const APPROVAL_RULES_MAX: usize = 100;

@@ -4,9 +4,9 @@
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Jwk, Jws, JwsError, PublicKey, Signatures, Typ, UncheckedJwk};
 
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::tables::genesis::Genesis;
-use crate::types::ids::AgentId;
+use crate::authority::STATEMENT_BYTES_MAX;
+use crate::tables::Genesis;
+use crate::types::AgentId;
 
 /// A key with the two statements that prove to whom it belongs.
 #[derive(Clone, Copy, Debug)]

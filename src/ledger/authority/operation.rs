@@ -8,20 +8,15 @@ use aegis_crypto::claims::Step;
 use aegis_crypto::{Digest, Jwk, Kid, canonicalize};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::permission::{PermissionSubject, Subject, forbidden};
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::condition::Field;
-use crate::types::ids::{AgentId, ErasureNo, LedgerTime, Name, ProposalNo};
-use crate::types::kinds::{Category, DelegationScope, ErasureGround, Role};
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::{AuthorizedGroup, Permission, Principal};
-use crate::types::tier::Tier;
+use crate::authority::{PermissionSubject, Subject, forbidden};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Refusal};
+use crate::rules::Policy;
+use crate::tables::{AfterRestore, CommandError, CommandResult, Transaction};
+use crate::types::{
+    AgentId, AuthorizedGroup, Category, DelegationScope, ErasureGround, ErasureNo, Field, LedgerTime, Level, Name,
+    Permission, Ppb, Principal, ProposalNo, Role, Tier,
+};
 
 /// The deepest nesting of an operation's signed document.
 const DEPTH_MAX: u8 = 16;

@@ -3,14 +3,10 @@
 
 use aegis_crypto::claims::AgentType;
 
-use crate::memory::state::Ledger;
-use crate::refusals::reason::{OracleTask, Reason};
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::{AgentSummary, AppealRecord, ProposalRecord};
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::{AgentId, ProposalNo, SpaceId};
-use crate::types::kinds::Role;
-use crate::types::principal::{AuthorizedGroup, Permission, Principal};
+use crate::memory::Ledger;
+use crate::refusals::{OracleTask, Reason, Refusal};
+use crate::tables::{AgentSummary, AppealRecord, CommandError, ProposalRecord, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, Permission, Principal, ProposalNo, Role, SpaceId};
 
 /// The subject of an operation, if the permission depends on it.
 #[derive(Clone, Copy)]

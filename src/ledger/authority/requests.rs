@@ -9,15 +9,10 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::authority::signed::REQUEST_KEPT_S;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Answer;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, ScanOrder};
-use crate::tables::record::{Record, RequestRecord, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::LedgerTime;
-use crate::types::principal::Principal;
+use crate::memory::Ledger;
+use crate::refusals::{Answer, Refusal};
+use crate::tables::{ArchiveError, Record, RequestRecord, ScanOrder, Table, Transaction, key};
+use crate::types::{LedgerTime, Principal};
 
 /// The longest idempotency key, in bytes. It has room for the longest `Idempotency-Key` header or `jti` and the prefix
 /// that the API adds. A longer key would not fit into a key of the tables.

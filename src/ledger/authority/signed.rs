@@ -1,9 +1,8 @@
 //! Limits that apply to all signed statements: their length and their times.
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::CoreRecord;
-use crate::types::ids::LedgerTime;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::CoreRecord;
+use crate::types::LedgerTime;
 
 /// The longest signed statement, in bytes.
 pub const STATEMENT_BYTES_MAX: usize = 8 * 1024;

@@ -22,7 +22,7 @@ use num_integer::Integer as _;
 use serde::{Deserialize, Serialize};
 
 use super::{OptionNo, OptionSet, Weight};
-use crate::types::number::Ppb;
+use crate::types::Ppb;
 pub use completion::{Completion, shares_completed};
 #[cfg(test)]
 pub(super) use rounded::portion;

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use super::winners::{TieBreaker, count_each_way};
 use super::{OptionNo, OptionSet, Weight, Winners};
-use crate::types::number::Ppb;
+use crate::types::Ppb;
 
 /// The value of a ballot before a surplus is transferred. Values have five decimals (rule 48).
 const FULL_VALUE: u128 = 100_000;

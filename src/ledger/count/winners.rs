@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
 use super::{OptionNo, OptionSet};
-use crate::types::counting::TieRule;
+use crate::types::TieRule;
 
 /// The greatest number of counts in each of the two searches for other winners.
 const COUNTS_MAX: u64 = 256;

@@ -8,28 +8,19 @@ use aegis_crypto::Digest;
 use aegis_crypto::claims::Step;
 use serde::{Deserialize, Serialize};
 
-use crate::approvals::rules::required::check_required_rule;
-use crate::authority::operation::{Caller, Operation, OperationSpec, input, written};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::document::read_document;
-use crate::documents::effects::UndoRecord;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::signers::SignerEffect;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::{OracleTask, Reason};
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{
-    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, SignerUse, Tally, key, record,
+use crate::approvals::check_required_rule;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input, written};
+use crate::documents::{ProposalSettings, UndoRecord, read_document};
+use crate::memory::{Ledger, SignerEffect};
+use crate::refusals::{OracleTask, Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, ArchiveError, ClosingRecord, CommandError, CommandResult, CommitteeChange, Effect, GivenKeyBallots,
+    ProposalRecord, SignerUse, Tally, Transaction, key, outcome_of, record,
 };
-use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
-use crate::types::kinds::{Category, Outcome, ProposalType, RoundCause};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::types::{
+    AuthorizedGroup, Category, LedgerTime, Level, Ordinal, Outcome, Principal, ProposalNo, ProposalType, RoundCause,
+    Status,
+};
 
 /// An arbiter's ruling.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,34 +5,21 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey};
 
-use crate::approvals::approvers::RuleGroups;
-use crate::authority::operation::OperationSpec;
-use crate::authority::permission::Subject;
-use crate::authority::signed::check_times;
-use crate::decisions::eligibility::{can_vote_with, check_standing};
-use crate::decisions::given_keys::is_signed_with_given_key;
+use crate::approvals::RuleGroups;
+use crate::authority::{OperationSpec, Subject, check_times};
+use crate::decisions::{can_vote_with, check_standing, is_signed_with_given_key};
 use crate::detection::{BallotChecks, ExaminedBallot, justification};
-use crate::documents::ballot::{Ballot, CheckedBallot, Stance};
-use crate::documents::signed_ballot::{PreparedBallot, SignedBallot, prepared_at};
+use crate::documents::{Ballot, CheckedBallot, PreparedBallot, SignedBallot, Stance, prepared_at};
 use crate::encrypted::ChangedSums;
-use crate::memory::state::agenda::OpenProposal;
-use crate::memory::state::spaces::SpaceRecord;
-use crate::memory::state::voting::{StatementId, Voting};
-use crate::memory::state::{self, Ledger};
-use crate::refusals::answer::{CastReceipt, Receipt};
-use crate::refusals::refusal::{Ineligibility, Refusal};
-use crate::tables::archive::{ArchiveError, ScanOrder};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentSummary, BallotRecord, ElectorIndex, FrozenTerms, ProposalRecord, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::choice::Marks;
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentNo, LedgerTime, ProposalNo, VoteId};
-use crate::types::kinds::EvidenceKind;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::memory::{Ledger, OpenProposal, SpaceRecord, StatementId, Voting, state};
+use crate::refusals::{CastReceipt, Ineligibility, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, AgentSummary, ArchiveError, BallotRecord, CommandError, CommandResult, ElectorIndex, FrozenTerms,
+    ProposalRecord, ScanOrder, Table, Transaction, key, outcome_of,
+};
+use crate::types::{
+    AgentNo, AuthorizedGroup, EventKind, EvidenceKind, LedgerTime, Level, Marks, Principal, ProposalNo, Status, VoteId,
+};
 
 pub(crate) const CAST: OperationSpec = OperationSpec::without_input(
     Level::One,

@@ -3,22 +3,15 @@
 
 use aegis_crypto::Certificate;
 
-use crate::authority::permission::forbidden;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::epochs::{self, Epoch};
-use crate::tables::record::{
-    ClosingRecord, CommitteeRecord, OmissionsRecord, OmittedBallot, ProposalRecord, Record, UncertifiedRecord, key,
+use crate::authority::forbidden;
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    Archive, ArchiveError, Change, ClosingRecord, CommandError, CommandResult, CommitteeRecord, Epoch, OmissionsRecord,
+    OmittedBallot, ProposalRecord, Record, Statement, Table, Transaction, UncertifiedRecord, epochs, key,
+    objections_digest, statement,
 };
-use crate::tables::statement::{self, Statement, objections_digest};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::Ordinal;
-use crate::types::kinds::{Outcome, ProposalType, RoundCause};
-use crate::types::principal::Principal;
+use crate::types::{Ordinal, Outcome, Principal, ProposalType, RoundCause};
 
 /// The maximum number of characters of a value that a refusal quotes.
 const QUOTED_CHARS_MAX: usize = 80;

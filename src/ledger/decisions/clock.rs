@@ -8,21 +8,14 @@
 //! Closed votes stay closed, and used approvals stay used. Everything that began under the wrong time begins again:
 //! rounds of voting, and the periods for appeals, reviews and objections.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, AgentSummary, AppealRecord, ProposalRecord, Record};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{LedgerTime, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, AgentRecord, AgentSummary, AppealRecord, ArchiveError, CommandResult, ProposalRecord, Record,
+    Transaction,
+};
+use crate::types::{AuthorizedGroup, LedgerTime, Level, Outcome, ProposalNo, Status};
 
 input! {
     /// Set the cluster's time back to real time, after the clocks of all nodes were ahead

@@ -4,15 +4,12 @@
 //! stays, so an owner cannot remove votes that he has seen. The quorum stays too. An elector who gets the right back is
 //! counted as if it had never lost it.
 
-use crate::memory::state::Ledger;
-use crate::memory::state::voting::Voting;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{
-    AgentSummary, Departure, DepartureCause, DepartureRecord, ElectorateRecord, ProposalRecord,
+use crate::memory::{Ledger, Voting};
+use crate::tables::{
+    AgentSummary, ArchiveError, Departure, DepartureCause, DepartureRecord, ElectorateRecord, ProposalRecord,
+    Transaction,
 };
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, AgentNo, ProposalNo};
-use crate::types::kinds::Role;
+use crate::types::{AgentId, AgentNo, ProposalNo, Role};
 
 impl AgentSummary {
     /// Returns why the agent cannot vote at present, or `None` if it can.

@@ -3,16 +3,14 @@
 //! The electorate is fixed when voting opens, and contains only the agents that can vote. The reason why an agent is
 //! missing is derived from the proposal's document and the agent's present state.
 
-use crate::documents::ballot::CheckedBallot;
-use crate::documents::document::{Electorate, read_document};
-use crate::memory::state::Ledger;
-use crate::people::deciders::is_decided_by_deciders;
-use crate::refusals::refusal::{Ineligibility, Refusal};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentRecord, AgentSummary, FrozenTerms, ProposalRecord, Record, RoundRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::level::Level;
+use crate::documents::{CheckedBallot, Electorate, read_document};
+use crate::memory::Ledger;
+use crate::people::is_decided_by_deciders;
+use crate::refusals::{Ineligibility, Refusal};
+use crate::tables::{
+    AgentRecord, AgentSummary, Archive, ArchiveError, FrozenTerms, ProposalRecord, Record, RoundRecord, Transaction,
+};
+use crate::types::{AgentId, LedgerTime, Level, ProposalNo};
 
 impl Refusal {
     /// Creates the refusal for an agent that cannot vote on a proposal.

@@ -11,15 +11,11 @@
 
 use aegis_crypto::Kid;
 
-use crate::documents::ballot::CheckedBallot;
-use crate::memory::state::Ledger;
-use crate::people::deciders::OBJECTION_S;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentRecord, GivenKeyBallots, ProposalRecord, Record};
-use crate::tables::transaction::Transaction;
-use crate::types::event::EventKind;
-use crate::types::ids::ProposalNo;
-use crate::types::principal::Principal;
+use crate::documents::CheckedBallot;
+use crate::memory::Ledger;
+use crate::people::OBJECTION_S;
+use crate::tables::{AgentRecord, Archive, ArchiveError, GivenKeyBallots, ProposalRecord, Record, Transaction};
+use crate::types::{EventKind, Principal, ProposalNo};
 
 impl Ledger {
     /// Reports a new key of an agent. If somebody else gave it, the agent's open votes check their ballots for it.

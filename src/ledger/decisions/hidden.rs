@@ -16,20 +16,13 @@
 use std::borrow::Cow;
 
 use crate::count::Weight;
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
-use crate::memory::state::Ledger;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::Answers;
-use crate::tables::record::{
-    BallotRecord, ClosingRecord, EvidenceRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, Tally, key,
+use crate::documents::{AnswerVisibility, ProposalSettings};
+use crate::memory::Ledger;
+use crate::tables::{
+    Answers, Archive, ArchiveError, BallotRecord, ClosingRecord, EvidenceRecord, FrozenTerms, ProposalRecord, Record,
+    RoundRecord, Table, Tally, Transaction, key,
 };
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, Ordinal, ProposalNo};
-use crate::types::kinds::{Outcome, PowerSource};
-use crate::types::lifecycle::Status;
-use crate::types::number::Ppb;
+use crate::types::{AgentId, Marks, Ordinal, Outcome, PowerSource, Ppb, ProposalNo, Status};
 
 /// The hidden rounds of a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,11 +4,9 @@
 //! of evidence. The end of the hold is treated like a deadline: the first later log entry marks the proposal, and voting
 //! closes [`INCLUSION_GRACE_MS`] after that, unless a ballot makes it fail in between.
 
-use crate::memory::state::Ledger;
-use crate::tables::record::{FrozenTerms, INCLUSION_GRACE_MS, ProposalRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{LedgerTime, ProposalNo};
-use crate::types::kinds::Outcome;
+use crate::memory::Ledger;
+use crate::tables::{FrozenTerms, INCLUSION_GRACE_MS, ProposalRecord, Transaction};
+use crate::types::{LedgerTime, Outcome, ProposalNo};
 
 impl FrozenTerms {
     pub const fn is_standing(&self) -> bool {

@@ -12,3 +12,10 @@ pub(crate) mod hold;
 pub(crate) mod proposals;
 pub(crate) mod trial;
 pub(crate) mod truth;
+
+pub(crate) use after::{EffectivenessRecord, RulingRecord};
+pub(crate) use eligibility::{can_vote_with, check_standing, ineligibility_of};
+pub(crate) use given_keys::is_signed_with_given_key;
+pub(crate) use hidden::{HiddenAnswerFilter, HiddenRounds};
+pub(crate) use proposals::{OpeningRules, check_ethics, round_ends};
+pub(crate) use truth::TruthRecord;

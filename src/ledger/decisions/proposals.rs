@@ -10,37 +10,22 @@ mod threshold;
 use aegis_crypto::claims::{ProposalClaims, Step};
 use aegis_crypto::{Digest, Jws, Typ};
 
-use crate::authority::operation::OperationSpec;
-use crate::authority::permission::{PermissionSubject, forbidden};
-use crate::authority::signed::{STATEMENT_BYTES_MAX, StatementClock, check_order_times};
-use crate::documents::approvals::Approval;
-use crate::documents::document::{Deadline, Document, Electorate, read_document_text};
-use crate::documents::settings::ProposalSettings;
-use crate::meetings::MeetingOpening;
-use crate::memory::state::Ledger;
-use crate::memory::state::spaces::{ProposalSpace, SpaceRecord};
-use crate::memory::state::voting::Voting;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::ethics::RuleInput;
-use crate::rules::policy::{Policy, VOTING_PERIOD_MAX_S};
-use crate::rules::secret::SECRET_BALLOTS_MIN;
-use crate::tables::archive::{ArchiveError, Change};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{
-    AgentSummary, AuthorSignature, Elector, ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord,
-    Safeguards, key,
+use crate::authority::{
+    OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, StatementClock, check_order_times, forbidden,
 };
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
-use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType, Role};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::number::{Ppb, Ratio};
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::documents::{Approval, Deadline, Document, Electorate, ProposalSettings, read_document_text};
+use crate::meetings::MeetingOpening;
+use crate::memory::{Ledger, ProposalSpace, SpaceRecord, Voting};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::rules::{Policy, RuleInput, SECRET_BALLOTS_MIN, VOTING_PERIOD_MAX_S};
+use crate::tables::{
+    AfterRestore, AgentSummary, ArchiveError, AuthorSignature, Change, CommandError, CommandResult, Elector,
+    ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord, Safeguards, Table, Transaction, key,
+};
+use crate::types::{
+    AgentId, AuthorizedGroup, Category, EventKind, LedgerTime, Level, Method, Name, Outcome, PowerSource, Ppb,
+    Principal, ProposalNo, ProposalType, Ratio, Role, Status,
+};
 use prepare::PreparedProposal;
 
 /// The terms of confidence-weighted voting if the author chose it and the policy has another method.

@@ -1,14 +1,10 @@
 //! Decides questions with a known truth by the ledger's rules, without a log and signatures, so that rules can be compared.
 
 use crate::decisions::proposals::{CONFIDENCE_ROUNDS, CONFIDENCE_THRESHOLD};
-use crate::memory::state::conduct::ConductRecord;
-use crate::memory::tally::{TallyRules, side_of_most};
-use crate::rules::policy::Policy;
-use crate::tables::record::Tally;
-use crate::types::choice::Choice;
-use crate::types::ids::{LedgerTime, ProposalNo};
-use crate::types::kinds::{Category, Method, Outcome, PowerSource, right_side};
-use crate::types::number::Ppb;
+use crate::memory::{ConductRecord, TallyRules, side_of_most};
+use crate::rules::Policy;
+use crate::tables::Tally;
+use crate::types::{Category, Choice, LedgerTime, Method, Outcome, PowerSource, Ppb, ProposalNo, right_side};
 
 /// No time passes in a trial, so no score recovers.
 const NOW: LedgerTime = LedgerTime(0);

@@ -2,23 +2,18 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::document::read_document;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::{OracleTask, Reason};
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{BallotRecord, FrozenTerms, ProposalRecord, Record, key, record};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::choice::{Alternative, Choice, Marks, OptionNo};
-use crate::types::ids::{AgentId, LedgerTime, OptionId, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::documents::read_document;
+use crate::memory::Ledger;
+use crate::refusals::{OracleTask, Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, ArchiveError, BallotRecord, CommandError, CommandResult, FrozenTerms, ProposalRecord, Record,
+    Transaction, key, record,
+};
+use crate::types::{
+    AgentId, Alternative, AuthorizedGroup, Choice, LedgerTime, Level, Marks, OptionId, OptionNo, Outcome, Principal,
+    ProposalNo, Status,
+};
 
 /// One log entry changes the records of all voters, so larger votes change none.
 const PANEL_MAX: u64 = 1_000;

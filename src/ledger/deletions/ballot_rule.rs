@@ -1,23 +1,15 @@
 //! The rule that orders the deletion of a space's old ballots, once they are in an export.
 
 use super::DAY_S;
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ErasureSubject, OldBallots};
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{BallotRetentionRecord, BallotRule, ClosingRecord, key};
-use crate::tables::space_index::IndexedRange;
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::texts::orders::ERASURE_DELAY_S;
-use crate::texts::retention::{check_days, owned_space};
-use crate::types::ids::{LedgerTime, Name, Ordinal, SpaceId};
-use crate::types::kinds::{ErasureGround, Role};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, input};
+use crate::memory::{ErasureSubject, Ledger, OldBallots};
+use crate::refusals::{Reason, Receipt};
+use crate::tables::{
+    AfterRestore, Archive, ArchiveError, BallotRetentionRecord, BallotRule, ClosingRecord, CommandResult, IndexedRange,
+    ScanOrder, Table, Transaction, key,
+};
+use crate::texts::{ERASURE_DELAY_S, check_days, owned_space};
+use crate::types::{AuthorizedGroup, ErasureGround, LedgerTime, Level, Name, Ordinal, Principal, Role, SpaceId};
 
 input! {
     /// Set how long the ballots of a space's decisions are kept

@@ -6,21 +6,13 @@ use serde::{Deserialize, Serialize};
 
 use super::events::delete_vote_events;
 use super::{DeletionStep, ROWS_PER_ENTRY, position_of, save_position};
-use crate::decisions::hidden::HiddenRounds;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ErasureProgress, OldBallots};
-use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
-use crate::tables::events::as_u64;
-use crate::tables::record::{
-    AnswersRecord, BallotRecord, ClosingRecord, DeletedBallots, ProposalRecord, Record as _, RecordedExport, SignerUse,
-    key,
+use crate::decisions::HiddenRounds;
+use crate::memory::{ErasureProgress, Ledger, OldBallots};
+use crate::tables::{
+    AnswersRecord, ArchiveError, BallotRecord, ClosingRecord, DeletedBallots, ProposalRecord, Record as _,
+    RecordedExport, ScanOrder, SignerUse, Table, Transaction, as_u64, key, last_number,
 };
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{Ordinal, ProposalNo, SpaceId, VoteId};
-use crate::types::kinds::ProposalType;
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::types::{Ordinal, Principal, ProposalNo, ProposalType, SpaceId, Status, VoteId};
 
 /// The most closings that a log entry checks.
 const CLOSINGS_PER_ENTRY: usize = 64;

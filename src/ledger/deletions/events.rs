@@ -2,14 +2,11 @@
 
 use std::ops::{ControlFlow, Range};
 
-use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
-use crate::tables::events::{first_event_number, oldest_event};
-use crate::tables::record::{EventRecord, Record as _, key};
-use crate::tables::space_index::index_key;
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::event::{EventKind, EventPosition};
-use crate::types::ids::{LogIndex, ProposalNo, SpaceId};
+use crate::tables::{
+    ArchiveError, EventRecord, Record as _, ScanOrder, Table, Transaction, first_event_number, index_key, key,
+    last_number, oldest_event,
+};
+use crate::types::{EventKind, EventPosition, LogIndex, ProposalNo, SpaceId};
 
 /// Deletes the events of the votes on a proposal in one log entry, none of which has a number below `low`. Returns the
 /// numbers of that entry's events.

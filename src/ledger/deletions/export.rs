@@ -2,24 +2,16 @@
 
 use aegis_crypto::{Digest, merkle};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::decisions::hidden::HiddenRounds;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::OldBallots;
-use crate::refusals::answer::Receipt;
-use crate::refusals::deletion::DeletionFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, last_number};
-use crate::tables::duties::AfterRestore;
-use crate::tables::events::as_u64;
-use crate::tables::record::{BallotRetentionRecord, ClosingRecord, RecordedExport};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::texts::retention::owned_space;
-use crate::types::ids::{Name, Ordinal};
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, input};
+use crate::decisions::HiddenRounds;
+use crate::memory::{Ledger, OldBallots};
+use crate::refusals::{DeletionFault, Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, ArchiveError, BallotRetentionRecord, ClosingRecord, CommandResult, RecordedExport, Transaction,
+    as_u64, last_number,
+};
+use crate::texts::owned_space;
+use crate::types::{AuthorizedGroup, Level, Name, Ordinal, Role};
 
 /// The most closings that the ledger compares with one statement.
 const CLOSINGS_MAX: usize = 10_000;

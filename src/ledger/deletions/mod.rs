@@ -13,13 +13,10 @@ mod space_order;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, OldBallots};
-use crate::tables::archive::ArchiveError;
-use crate::tables::transaction::Transaction;
-use crate::texts::orders::ERASURE_DELAY_S;
-use crate::types::codec;
-use crate::types::ids::ErasureNo;
+use crate::memory::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, Ledger, OldBallots};
+use crate::tables::{ArchiveError, Transaction};
+use crate::texts::ERASURE_DELAY_S;
+use crate::types::{ErasureNo, codec};
 
 pub use ballot_rule::SetBallotRetention;
 pub use export::RecordExport;

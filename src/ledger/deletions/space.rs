@@ -11,21 +11,14 @@ use serde::{Deserialize, Serialize};
 
 use super::events::delete_events;
 use super::{DeletionStep, ROWS_PER_ENTRY, dependent_of, position_of, save_position};
-use crate::indexing::owner::{RowKey, RowOwner};
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ERASED, ErasureProgress};
-use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
-use crate::tables::events::as_u64;
-use crate::tables::record::{
-    AgentRecord, JointKeyRecord, Record as _, TokenHolder, TokenRecord, UncertifiedRecord, key,
+use crate::indexing::{RowKey, RowOwner};
+use crate::memory::{ERASED, ErasureProgress, Ledger};
+use crate::tables::{
+    AgentRecord, ArchiveError, IndexedRange, JointKeyRecord, Record as _, ScanOrder, Table, TokenHolder, TokenRecord,
+    Transaction, UncertifiedRecord, as_u64, key, last_number, outcome_of,
 };
-use crate::tables::space_index::IndexedRange;
-use crate::tables::table::Table;
-use crate::tables::transaction::{Transaction, outcome_of};
-use crate::texts::erasing::rows_after;
-use crate::types::ids::{ProposalNo, SpaceId};
-use crate::types::kinds::{Category, Outcome, Standing};
-use crate::types::principal::Principal;
+use crate::texts::rows_after;
+use crate::types::{Category, Outcome, Principal, ProposalNo, SpaceId, Standing};
 
 /// The most open votes that a log entry cancels.
 const CANCELLATIONS_PER_ENTRY: usize = 16;

@@ -4,27 +4,17 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::claims::AgentType;
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::federation::report::BodyReport;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::ErasureSubject;
-use crate::refusals::answer::Receipt;
-use crate::refusals::deletion::DeletionFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::signers::submission::signers;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentSummary, BallotRecord, Record as _, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::texts::erasing::vote_of;
-use crate::texts::orders::ERASURE_DELAY_S;
-use crate::texts::retention::owned_space;
-use crate::types::ids::{AgentId, Name, SpaceId};
-use crate::types::kinds::{ErasureGround, Role};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, input};
+use crate::federation::BodyReport;
+use crate::memory::{ErasureSubject, Ledger};
+use crate::refusals::{DeletionFault, Reason, Receipt, Refusal};
+use crate::signers::signers;
+use crate::tables::{
+    AfterRestore, AgentSummary, Archive, ArchiveError, BallotRecord, CommandResult, Record as _, ScanOrder, Table,
+    Transaction, key,
+};
+use crate::texts::{ERASURE_DELAY_S, owned_space, vote_of};
+use crate::types::{AgentId, AuthorizedGroup, ErasureGround, Level, Name, Role, SpaceId};
 
 input! {
     /// Delete a space

@@ -23,30 +23,18 @@
 use aegis_crypto::{Digest, NumberText, json};
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::memory::tally::is_contested;
-use crate::people::deciders::is_decided_by_deciders;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::lists::PART_LEN;
-use crate::tables::record::{
-    Answered, BallotRecord, Chore, ClosingRecord, EvidenceRecord, FrozenTerms, Justification, ProposalRecord, Record,
-    SuspiciousPattern, key, record,
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::{Ledger, is_contested};
+use crate::people::is_decided_by_deciders;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, Answered, ArchiveError, BallotRecord, Chore, ClosingRecord, CommandResult, EvidenceRecord,
+    FrozenTerms, Justification, PART_LEN, ProposalRecord, Record, SuspiciousPattern, Table, Transaction, key, record,
 };
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, AgentNo, ProposalNo, VoteId};
-use crate::types::kinds::{EvidenceKind, Method};
-use crate::types::level::Level;
-use crate::types::number::{Ppb, decimal};
-use crate::types::principal::AuthorizedGroup;
-use crate::types::salted::without_salt;
+use crate::types::{
+    AgentId, AgentNo, AuthorizedGroup, EventKind, EvidenceKind, Level, Method, Ppb, ProposalNo, VoteId, decimal,
+    without_salt,
+};
 
 /// With a reputation above this, ballots are not excluded because of their confidence, their justification or an
 /// analyser.

@@ -16,12 +16,11 @@ use aegis_crypto::{Digest, JsonLimits, from_slice_strict};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::ProposalNo;
+use crate::documents::ProposalSettings;
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{CommandError, Transaction};
+use crate::types::ProposalNo;
 
 /// The `content` of an approval.
 #[derive(Clone, Debug, Deserialize)]

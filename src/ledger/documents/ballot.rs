@@ -4,14 +4,9 @@ use aegis_crypto::claims::{BallotAnswer, VoteClaims};
 use aegis_crypto::{Digest, Kid};
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::reason::{Reason, Unit};
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::FrozenTerms;
-use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo, VoteId};
-use crate::types::kinds::Method;
-use crate::types::level::Level;
-use crate::types::number::Ppb;
+use crate::refusals::{Reason, Refusal, Unit};
+use crate::tables::FrozenTerms;
+use crate::types::{AgentId, LedgerTime, Level, Marks, Method, Ppb, ProposalNo, VoteId};
 
 /// The longest `jti`, in bytes.
 pub const JTI_BYTES_MAX: usize = 128;

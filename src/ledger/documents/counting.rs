@@ -1,12 +1,8 @@
 //! Checks the counting settings of a proposal against its document.
 
-use crate::documents::document::Document;
-use crate::refusals::counting::CountingFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::types::counting::{CountingSettings, Majority, NONE_OPTION, TieRule};
-use crate::types::kinds::Method;
-use crate::types::number::Ratio;
+use crate::documents::Document;
+use crate::refusals::{CountingFault, Reason, Refusal};
+use crate::types::{CountingSettings, Majority, Method, NONE_OPTION, Ratio, TieRule};
 
 impl CountingSettings {
     /// Checks the settings against the document's method and options.

@@ -18,22 +18,14 @@ use serde_json::json;
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::count::OPTIONS_MAX;
-use crate::documents::approvals::Approval;
-use crate::documents::settings::{NamedRule, ProposalSettings};
-use crate::refusals::moment::parse_time;
-use crate::refusals::reason::{Reason, Unit};
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::{ROUNDS_MAX, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::key;
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::choice::{Alternative, Choice};
-use crate::types::counting::CountingSettings;
-use crate::types::ids::{AgentId, LedgerTime, Name, OptionId, ProposalNo, SpaceId};
-use crate::types::kinds::{Category, Method, Outcome, ProposalType, TakesOptions};
-use crate::types::level::Level;
-use crate::types::number::Ratio;
+use crate::documents::{Approval, NamedRule, ProposalSettings};
+use crate::refusals::{Reason, Refusal, Unit, parse_time};
+use crate::rules::{ROUNDS_MAX, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S};
+use crate::tables::{Archive, ArchiveError, Table, Transaction, key};
+use crate::types::{
+    AgentId, Alternative, Category, Choice, CountingSettings, LedgerTime, Level, Method, Name, OptionId, Outcome,
+    ProposalNo, ProposalType, Ratio, SpaceId, TakesOptions,
+};
 
 /// The maximum number of electors that a document can name.
 pub(crate) const ELECTORS_MAX: usize = 1_000;

@@ -24,26 +24,18 @@ use aegis_crypto::{JsonLimits, from_slice_strict};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-use crate::authority::operation::ArgumentValue;
-use crate::documents::document::Document;
-use crate::memory::key_stock::{SECRET_BALLOTS_PARAMETER, is_true};
-use crate::memory::signers::{KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER};
-use crate::memory::state::Ledger;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
-use crate::rules::policy::Policy;
-use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
-use crate::tables::archive::ArchiveError;
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{CommitteeChange, CommitteeRecord, Effect, Record, SeatRecord, key};
-use crate::tables::record::{SettingRecord, record};
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::condition::Scalar;
-use crate::types::ids::{AgentId, Name, ProposalNo};
-use crate::types::kinds::{Category, ProposalType, Standing};
-use crate::types::number::Ppb;
+use crate::authority::ArgumentValue;
+use crate::documents::Document;
+use crate::memory::{
+    KEEP_OLD_KEY_PARAMETER, Ledger, SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, is_true,
+};
+use crate::refusals::{MeetingFault, Reason, Refusal};
+use crate::rules::{MEETING_RULES_FIELD, MeetingRules, Policy, REPORT_WEIGHTS_FIELD, ReportWeights};
+use crate::tables::{
+    ArchiveError, CommandError, CommitteeChange, CommitteeRecord, Effect, Genesis, Record, SeatRecord, SettingRecord,
+    Transaction, key, record,
+};
+use crate::types::{AgentId, Category, Name, Ppb, ProposalNo, ProposalType, Scalar, Standing};
 
 /// The maximum number of parameters that a decision can set.
 const PARAMETERS_MAX: usize = 64;

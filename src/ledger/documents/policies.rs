@@ -1,19 +1,11 @@
 //! Installing policies: by decisions or, before the first proposal, by an administrator.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::memory::state::policies::{CategoryRecord, PolicyRecord};
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, DEFAULT_SPACE, Name, ProposalNo};
-use crate::types::kinds::Category;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::{CategoryRecord, Ledger, PolicyRecord};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::rules::Policy;
+use crate::tables::{AfterRestore, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, Category, DEFAULT_SPACE, Level, Name, ProposalNo};
 
 input! {
     /// Install a policy, a named set of rules for votes

@@ -6,8 +6,9 @@
 use jiff::{Span, Timestamp, tz::TimeZone};
 use serde::{Deserialize, Serialize};
 
-use crate::documents::zone::{LocalTime, ZoneOffsets};
-use crate::types::ids::LedgerTime;
+use crate::documents::ZoneOffsets;
+use crate::documents::zone::LocalTime;
+use crate::types::LedgerTime;
 
 /// The maximum number of votes in a series.
 pub const REPEATS_MAX: u32 = 1_000;

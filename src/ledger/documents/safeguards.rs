@@ -1,8 +1,8 @@
 //! Reads what the [safeguards](crate::SupportRule) need from a document.
 
-use crate::documents::document::{Deadline, Document};
-use crate::rules::safeguards::round_ms;
-use crate::tables::record::{FrozenTerms, Safeguards};
+use crate::documents::{Deadline, Document};
+use crate::rules::round_ms;
+use crate::tables::{FrozenTerms, Safeguards};
 
 impl Safeguards {
     /// Returns `None` for an approval, which names the number of its approvers.

@@ -9,16 +9,12 @@ use aegis_crypto::{Digest, JsonLimits, from_slice_strict};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::documents::repeats::Repeats;
-use crate::documents::zone::ZoneOffsets;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{Record, key, record};
-use crate::types::codec;
-use crate::types::counting::{CountingSettings, LaterCounting, Majority, TieRule};
-use crate::types::ids::{LedgerTime, Name, ProposalNo, SpaceId};
-use crate::types::level::Level;
-use crate::types::number::Ratio;
+use crate::documents::{Repeats, ZoneOffsets};
+use crate::refusals::Refusal;
+use crate::tables::{ArchiveError, Record, key, record};
+use crate::types::{
+    CountingSettings, LaterCounting, LedgerTime, Level, Majority, Name, ProposalNo, Ratio, SpaceId, TieRule, codec,
+};
 
 /// The settings of a proposal. A proposal without any has no record.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

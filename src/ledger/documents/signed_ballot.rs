@@ -10,9 +10,9 @@ use aegis_crypto::{Digest, Jws, JwsError, PublicKey, Signatures, Typ};
 use serde::{Deserialize, Serialize};
 
 use super::ballot::{Ballot, CheckedBallot};
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::refusals::refusal::Refusal;
-use crate::types::level::Level;
+use crate::authority::STATEMENT_BYTES_MAX;
+use crate::refusals::Refusal;
+use crate::types::Level;
 
 /// A signed statement and the ballot that was read from it. It remembers a signature and a proof that were verified, so
 /// a node that passes it on verifies them only once.

@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
 
-use crate::documents::document::{Document, Electorate};
-use crate::rules::tiers::TierSet;
-use crate::types::kinds::Category;
-use crate::types::tier::RequiredTier;
+use crate::documents::{Document, Electorate};
+use crate::rules::TierSet;
+use crate::types::{Category, RequiredTier};
 
 impl TierSet {
     pub(crate) fn applies_to(&self, document: &Document) -> bool {

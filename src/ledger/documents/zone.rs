@@ -8,8 +8,8 @@ use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::zone::ZoneFault;
-use crate::types::ids::LedgerTime;
+use crate::refusals::ZoneFault;
+use crate::types::LedgerTime;
 
 /// The maximum number of changes of the offset: those of a hundred years with daylight saving time.
 pub const OFFSET_CHANGES_MAX: usize = 200;

@@ -6,18 +6,11 @@ use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::secret::{BallotProofError, ChoiceRule, Ciphertexts, EncryptedBallot, ProofHint};
 use aegis_crypto::{Digest, Signatures};
 
-use crate::documents::ballot::CheckedBallot;
-use crate::documents::signed_ballot::SignedBallot;
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{BallotRecord, EncryptedSum, FrozenTerms};
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::choice::Marks;
-use crate::types::ids::ProposalNo;
-use crate::types::level::Level;
-use crate::types::number::Ppb;
+use crate::documents::{CheckedBallot, SignedBallot};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{ArchiveError, BallotRecord, CommandError, EncryptedSum, FrozenTerms, Transaction};
+use crate::types::{Level, Marks, Ppb, ProposalNo};
 
 impl FrozenTerms {
     /// Verifies the proof of an encrypted ballot, and returns its ciphertexts. Returns `None` if neither the vote nor

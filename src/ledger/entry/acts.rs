@@ -7,13 +7,10 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{Caller, Operation as _, OperationInput as _, OperationSpec, written};
-use crate::authority::permission::Subject;
-use crate::memory::state::Ledger;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::kinds::PowerSource;
-use crate::types::level::Level;
-use crate::types::principal::Principal;
+use crate::authority::{Caller, Operation as _, OperationInput as _, OperationSpec, Subject, written};
+use crate::memory::Ledger;
+use crate::tables::{CommandResult, Transaction};
+use crate::types::{Level, PowerSource, Principal};
 
 pub use crate::appeals::{Appeal, DecideAppeal, HearAppeal, ReviewAppeal};
 pub use crate::approvals::overrides::RecordOverride;

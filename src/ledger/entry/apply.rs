@@ -20,29 +20,18 @@ use aegis_crypto::certificate::ENVELOPE_BYTES_MAX;
 use aegis_crypto::committee::SEATS_MAX;
 use aegis_crypto::{Digest, Hasher, Signatures};
 
-use crate::authority::operation::Caller;
-use crate::authority::permission::forbidden;
-use crate::authority::requests::{REQUEST_KEY_BYTES_MAX, RequestKey, store_answer};
-use crate::documents::signed_ballot::PreparedBallot;
-use crate::entry::command::{BATCH_MAX, Command, Entry};
-use crate::entry::orders::Ordered;
+use crate::authority::{Caller, REQUEST_KEY_BYTES_MAX, RequestKey, forbidden, store_answer};
+use crate::documents::PreparedBallot;
+use crate::entry::command::BATCH_MAX;
 use crate::entry::prepared::leaves_digest;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::CleanedNodeRecord;
-use crate::memory::state::spaces::EntrySpace;
-use crate::refusals::answer::{Answer, CastReceipt, Receipt};
-use crate::refusals::reason::{Reason, Unit};
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::record::{CommitteeRecord, CoreRecord, TokenGrant};
-use crate::tables::transaction::{CommandResult, Transaction, outcome_of};
-use crate::tables::tree;
-use crate::types::audit::{AuditContent, AuditEntry};
-use crate::types::event::Event;
-use crate::types::ids::{LedgerTime, LogIndex, SpaceId};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::entry::{Command, Entry, Ordered};
+use crate::memory::{CleanedNodeRecord, EntrySpace, Ledger};
+use crate::refusals::{Answer, CastReceipt, Reason, Receipt, Refusal, Unit};
+use crate::tables::{
+    Archive, ArchiveError, Change, CommandResult, CommitteeRecord, CoreRecord, TokenGrant, Transaction, outcome_of,
+    tree,
+};
+use crate::types::{AuditContent, AuditEntry, Event, LedgerTime, Level, LogIndex, Principal, SpaceId, Status};
 
 /// The maximum number of automatic steps before one command. The leader adds ticks to the log until all are done.
 pub const CLOSINGS_PER_ENTRY_MAX: usize = 64;

@@ -1,10 +1,9 @@
 //! The steps that the ledger takes by itself before each command. A new step goes into all of
 //! `take_automatic_steps`, [`Ledger::next_due`] and [`Ledger::is_due`].
 
-use crate::memory::state::Ledger;
-use crate::tables::archive::ArchiveError;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::LedgerTime;
+use crate::memory::Ledger;
+use crate::tables::{ArchiveError, Transaction};
+use crate::types::LedgerTime;
 
 impl Ledger {
     pub(super) fn take_automatic_steps(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {

@@ -5,24 +5,15 @@ use aegis_crypto::Digest;
 use aegis_crypto::merkle::Frontier;
 
 use crate::entry::apply::{CLOSINGS_PER_ENTRY_MAX, closing_digest};
-use crate::memory::state::Ledger;
-use crate::memory::state::agenda::OpenProposal;
-use crate::memory::support::Support;
+use crate::memory::{Ledger, OpenProposal, Support};
 use crate::results::{FullResult, RoundResult};
-use crate::tables::archive::{ArchiveError, Change};
-use crate::tables::record::{
-    AnswersRecord, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, Tally,
-    UncertifiedRecord, key,
+use crate::tables::{
+    AnswersRecord, ArchiveError, Change, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord,
+    Table, Tally, Transaction, UncertifiedRecord, evidence_digest, key,
 };
-use crate::tables::statement::evidence_digest;
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::event::EventKind;
-use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
-use crate::types::kinds::{EarlyClose, Outcome};
-use crate::types::lifecycle::Status;
-use crate::types::number::Ppb;
-use crate::types::tally_version::released_tally_version;
+use crate::types::{
+    EarlyClose, EventKind, LedgerTime, Ordinal, Outcome, Ppb, ProposalNo, Status, released_tally_version,
+};
 
 impl Ledger {
     /// Carries out the automatic steps that are due, in the order of their time and proposal number.

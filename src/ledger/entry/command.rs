@@ -9,25 +9,18 @@ use aegis_crypto::secret::PartialDecryption;
 use aegis_crypto::{Digest, Hasher, Jwk};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{OperationSpec, STEPS};
-use crate::authority::requests::RequestKey;
-use crate::documents::ballot::Ballot;
-use crate::documents::signed_ballot::BallotHint;
-use crate::entry::acts::Act;
+use crate::authority::{OperationSpec, RequestKey, STEPS};
+use crate::decisions::{casting, proposals};
+use crate::documents::{Ballot, BallotHint};
 use crate::entry::members::MemberChange;
-use crate::entry::orders::Ordered;
 use crate::entry::post_quantum::PostQuantumStep;
-use crate::people::agents::Registration;
-use crate::people::removal;
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::{OmittedBallot, Report, TokenGrant};
-use crate::types::codec::CodecError;
-use crate::types::ids::{AgentId, LogIndex, Ordinal, ProposalNo, TokenNo};
-use crate::types::joint_key::JointKeyMessage;
-use crate::types::level::Level;
-use crate::types::principal::Principal;
-use crate::types::signing::SigningMessage;
-use crate::{decisions::casting, decisions::proposals, entry::founding, people::agents, people::tokens};
+use crate::entry::{Act, Ordered, founding};
+use crate::people::{Registration, agents, removal, tokens};
+use crate::refusals::Refusal;
+use crate::tables::{OmittedBallot, Report, TokenGrant};
+use crate::types::{
+    AgentId, CodecError, JointKeyMessage, Level, LogIndex, Ordinal, Principal, ProposalNo, SigningMessage, TokenNo,
+};
 
 /// A log entry: a command and its context.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

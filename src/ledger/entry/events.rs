@@ -1,9 +1,8 @@
 //! Numbers and stores the events of a log entry.
 
-use crate::memory::state::Ledger;
-use crate::tables::record::EventRecord;
-use crate::tables::transaction::Transaction;
-use crate::types::event::{Event, EventKind, EventPosition};
+use crate::memory::Ledger;
+use crate::tables::{EventRecord, Transaction};
+use crate::types::{Event, EventKind, EventPosition};
 
 /// The number of events that are kept at level 1.
 pub const EVENTS_KEPT: u64 = 100_000;

@@ -16,27 +16,15 @@ use aegis_crypto::{Digest, Jws, Kid, Typ};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::OperationSpec;
-use crate::authority::signed::STATEMENT_BYTES_MAX;
+use crate::authority::{OperationSpec, STATEMENT_BYTES_MAX};
 use crate::entry::orders::Authority;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::duties::AfterRestore;
-use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::{
-    CommitteeRecord, CoreRecord, FoundingRecord, ProposalRecord, Record, SeatRecord, UncertifiedRecord,
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, Archive, ArchiveError, CommandResult, CommitteeRecord, CoreRecord, FoundingRecord, Genesis,
+    ProposalRecord, Record, ScanOrder, SeatRecord, Table, Transaction, TrustRoot, UncertifiedRecord,
 };
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::Ordinal;
-use crate::types::kinds::{Outcome, RoundCause};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::AuthorizedGroup;
+use crate::types::{AuthorizedGroup, EventKind, Level, Ordinal, Outcome, RoundCause, Status};
 
 /// The administrators' statements, as they are sent and stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

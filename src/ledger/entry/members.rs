@@ -2,9 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key, record};
-use crate::tables::transaction::Transaction;
+use crate::tables::{Archive, ArchiveError, Record, Transaction, key, record};
 
 /// New variants are appended, and none are reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

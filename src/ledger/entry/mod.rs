@@ -14,3 +14,8 @@ pub(crate) mod post_quantum;
 pub(crate) mod precheck;
 pub(crate) mod prepared;
 pub(crate) mod proof;
+
+pub(crate) use acts::Act;
+pub(crate) use command::{Command, Entry};
+pub(crate) use founding::{Founding, signed_tables};
+pub(crate) use orders::{CheckedOrder, OrderAuthor, Ordered};

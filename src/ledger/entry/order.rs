@@ -1,15 +1,13 @@
 //! Carrying out signed commands.
 
-use crate::authority::operation::Caller;
-use crate::entry::command::Command;
-use crate::entry::orders::{CheckedOrder, ClaimTexts, OrderAuthor, Ordered};
-use crate::memory::state::Ledger;
-use crate::people::custody::refusing_key;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::OrderSeqRecord;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::principal::Principal;
+use crate::authority::Caller;
+use crate::entry::orders::ClaimTexts;
+use crate::entry::{CheckedOrder, Command, OrderAuthor, Ordered};
+use crate::memory::Ledger;
+use crate::people::refusing_key;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{CommandError, CommandResult, OrderSeqRecord, Transaction};
+use crate::types::Principal;
 
 impl Ledger {
     /// Refuses an unsigned command if the cluster has a committee and the command must be signed.

@@ -15,19 +15,12 @@ use aegis_crypto::claims::{CommandClaims, OrderClaims, ReportClaims, Step};
 use aegis_crypto::{Digest, Jwk, Jws, Kid, PublicKey, Typ};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::permission::Subject;
-use crate::authority::signed::{STATEMENT_BYTES_MAX, StatementClock, check_order_times};
-use crate::entry::acts::Act;
+use crate::authority::{STATEMENT_BYTES_MAX, StatementClock, Subject, check_order_times};
+use crate::entry::Act;
 use crate::people::{agents, removal};
-use crate::refusals::moment::parse_time;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::Report;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::refusals::{Reason, Refusal, parse_time};
+use crate::tables::{Genesis, Report, TrustRoot};
+use crate::types::{AgentId, AuthorizedGroup, LedgerTime, Level, Ppb, Principal, ProposalNo};
 
 /// A command that can be given by a signed statement. New variants are appended, and none are reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

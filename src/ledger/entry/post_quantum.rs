@@ -11,12 +11,12 @@ use aegis_crypto::note::{
 use aegis_crypto::{Digest, Hasher, Jwk, SeatCount, SecretKey, Signatures};
 use serde::{Deserialize, Serialize};
 
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{CommitteeRecord, CoreRecord, Record, SeatRecord, key, record};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::joint_key::SeatSignature;
+use crate::memory::Ledger;
+use crate::refusals::Receipt;
+use crate::tables::{
+    Archive, ArchiveError, CommandResult, CommitteeRecord, CoreRecord, Record, SeatRecord, Transaction, key, record,
+};
+use crate::types::SeatSignature;
 
 /// A command about quantum-safe keys. New variants are appended, and none are reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -250,7 +250,7 @@ pub fn key_lists(archive: &dyn Archive, epoch: u64) -> Result<Vec<String>, Archi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::ids::Ordinal;
+    use crate::types::Ordinal;
 
     const CLUSTER: &Digest = &Digest::ZERO;
 

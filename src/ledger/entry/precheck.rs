@@ -1,11 +1,10 @@
 //! Checks whether the ledger would refuse a proposal, before the proposal enters the log.
 
-use crate::entry::command::{Command, Entry};
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Answer;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::transaction::{Transaction, outcome_of};
-use crate::types::ids::{LedgerTime, LogIndex};
+use crate::entry::{Command, Entry};
+use crate::memory::Ledger;
+use crate::refusals::Answer;
+use crate::tables::{Archive, ArchiveError, Transaction, outcome_of};
+use crate::types::{LedgerTime, LogIndex};
 
 impl Entry {
     /// Returns a short entry that replaces a refused proposal in the log. It produces the same audit entry, and a retry

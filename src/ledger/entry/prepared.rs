@@ -8,11 +8,9 @@ use aegis_crypto::merkle::leaf_hash;
 use aegis_crypto::{Digest, Hasher, PublicKey, Signatures};
 
 use super::command::{Command, Entry};
-use crate::documents::ballot::{Ballot, CheckedBallot};
-use crate::documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot, prepared_at};
-use crate::memory::state::Ledger;
-use crate::memory::state::voting::StatementId;
-use crate::types::principal::Principal;
+use crate::documents::{Ballot, BallotHint, CheckedBallot, PreparedBallot, SignedBallot, prepared_at};
+use crate::memory::{Ledger, StatementId};
+use crate::types::Principal;
 
 /// A ballot that this node has received from a voter, and verified.
 #[derive(Clone, Debug)]

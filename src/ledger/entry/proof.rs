@@ -2,11 +2,11 @@
 //!
 //! Any node can put any entry into the log, so the principal of an entry is only a claim.
 
-use crate::authority::operation::OperationSpec;
-use crate::entry::command::{Command, Entry};
+use crate::authority::OperationSpec;
 use crate::entry::post_quantum::PostQuantumStep;
+use crate::entry::{Command, Entry};
 use crate::people::{agents, removal};
-use crate::types::principal::Principal;
+use crate::types::Principal;
 
 /// The reason why a node believes a command.
 #[derive(Clone, Copy, Debug)]

@@ -6,3 +6,6 @@ pub(crate) mod question;
 pub(crate) mod report;
 #[cfg(test)]
 mod tests;
+
+pub(crate) use question::{BodyBallot, BodyVote};
+pub(crate) use report::BodyReport;

@@ -12,16 +12,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
 
 use super::report::BodyReport;
-use crate::documents::document::{DEPTH_MAX, Deadline, Document};
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
-use crate::refusals::federation::FederationFault;
+use crate::documents::{AnswerVisibility, DEPTH_MAX, Deadline, Document, ProposalSettings};
+use crate::refusals::FederationFault;
 use crate::results::FullResult;
-use crate::tables::statement::{Statement, text};
-use crate::tables::terms::Terms;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::kinds::{Method, Outcome, ProposalType};
-use crate::types::level::Level;
+use crate::tables::{Statement, Terms, text};
+use crate::types::{AgentId, Choice, LedgerTime, Level, Method, Outcome, ProposalNo, ProposalType};
 
 /// The methods in which one choice with full confidence says everything.
 const PARENT_METHODS: [Method; 5] =

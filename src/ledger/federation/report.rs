@@ -11,9 +11,8 @@ use aegis_crypto::Digest;
 use serde::Deserialize;
 
 use crate::results::FullResult;
-use crate::tables::statement::Statement;
-use crate::types::choice::Choice;
-use crate::types::ids::{OptionId, ProposalNo};
+use crate::tables::Statement;
+use crate::types::{Choice, OptionId, ProposalNo};
 
 /// The beginning of the `jti` of a body's ballot. The digest of the body's statement follows.
 const JTI_PREFIX: &str = "body:";

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::question::BodyVote;
 use super::report::BodyReport;
-use crate::refusals::federation::FederationFault;
+use crate::refusals::FederationFault;
 use crate::{Document, FullResult, LedgerTime, OptionTerms, ProposalNo, Statement, Terms};
 
 const NOW: LedgerTime = LedgerTime(1_000_000);

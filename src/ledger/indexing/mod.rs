@@ -2,3 +2,5 @@
 
 pub(crate) mod owner;
 mod upkeep;
+
+pub(crate) use owner::{RowKey, RowOwner};

@@ -1,15 +1,10 @@
 //! The owner of each row. It decides who sees the row, and under which space the index has it.
 
-use crate::approvals::overrides::OverrideRecord;
+use crate::approvals::OverrideRecord;
 use crate::look::records::{HostSpace, LogoRecord};
-use crate::memory::state::delegations::DelegationRecord;
-use crate::memory::state::erasures::{ErasureRecord, ErasureSubject};
-use crate::memory::state::spaces::{SpaceRecord, space_of, space_of_agent};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ClosingRecord, Record, key};
-use crate::tables::table::Table;
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, Ordinal, ProposalNo, SpaceId};
+use crate::memory::{DelegationRecord, ErasureRecord, ErasureSubject, SpaceRecord, space_of, space_of_agent};
+use crate::tables::{Archive, ArchiveError, ClosingRecord, Record, Table, key};
+use crate::types::{AgentId, EventKind, Ordinal, ProposalNo, SpaceId};
 
 #[derive(PartialEq, Eq)]
 pub(crate) enum RowOwner {

@@ -7,14 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 use super::owner::{RowOwner, owner};
-use crate::memory::state::Ledger;
-use crate::memory::state::spaces::SpaceRecord;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
-use crate::tables::record::{EventRecord, Record as _};
-use crate::tables::space_index::{INDEXED, IndexProgress, index_key};
-use crate::tables::table::Table;
-use crate::tables::transaction::ChangedArchive;
-use crate::types::ids::SpaceId;
+use crate::memory::{Ledger, SpaceRecord};
+use crate::tables::{
+    Archive, ArchiveError, Change, ChangedArchive, EventRecord, INDEXED, IndexProgress, Record as _, ScanOrder, Table,
+    index_key,
+};
+use crate::types::SpaceId;
 
 /// A log entry adds older rows until it has read this many of them, or this many bytes.
 const ROWS_PER_ENTRY: usize = 1_024;

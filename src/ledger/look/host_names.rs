@@ -1,18 +1,12 @@
 //! Host names that lead to spaces.
 
 use super::records::{HostSpace, LookRecord};
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::people::spaces::unknown;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::Name;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::people::unknown;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, CommandResult, Transaction};
+use crate::types::{AuthorizedGroup, Level, Name};
 
 /// The limits of RFC 1035 for a host name and for each of its labels, in bytes.
 const HOST_BYTES_MAX: usize = 253;

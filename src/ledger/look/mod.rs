@@ -10,22 +10,12 @@ use aegis_crypto::Hasher;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::people::spaces::unknown;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::colour::Colour;
-use crate::types::ids::{DEFAULT_SPACE, Name, SpaceId};
-use crate::types::image::Image;
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::people::unknown;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, ArchiveError, CommandError, CommandResult, Transaction};
+use crate::types::{AuthorizedGroup, Colour, DEFAULT_SPACE, Image, Level, Name, Role, SpaceId};
 use records::{LogoRecord, LogoSummary, LookRecord, look_key};
 
 /// The longest title, in characters.

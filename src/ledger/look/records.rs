@@ -3,12 +3,9 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::memory::state::spaces::SpaceRecord;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key, record};
-use crate::types::colour::Colour;
-use crate::types::ids::SpaceId;
-use crate::types::image::Image;
+use crate::memory::SpaceRecord;
+use crate::tables::{Archive, ArchiveError, Record, key, record};
+use crate::types::{Colour, Image, SpaceId};
 
 /// The look of the cluster or of a space. Every page reads it, so the logo's file is a record of its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

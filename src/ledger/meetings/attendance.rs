@@ -5,15 +5,11 @@ use super::log::MeetingEvent;
 use super::roll::Attendee;
 use super::statements::{AcceptProxy, Attend, GiveProxy, declare};
 use super::tables::MeetingRecord;
-use crate::authority::operation::{Caller, Operation, OperationSpec};
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::meeting::MeetingFault;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::AgentId;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec};
+use crate::memory::Ledger;
+use crate::refusals::{MeetingFault, Receipt};
+use crate::tables::{AfterRestore, ArchiveError, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup};
 
 impl MeetingRecord {
     pub(super) fn attendee(&self, tx: &Transaction<'_>, id: &AgentId) -> Result<Attendee, ArchiveError> {

@@ -3,16 +3,11 @@
 use aegis_crypto::Digest;
 
 use super::tables::MeetingRecord;
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
-use crate::memory::state::Ledger;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::{ClosingRecord, ProposalRecord, Tally};
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::{Ordinal, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
+use crate::documents::{AnswerVisibility, ProposalSettings};
+use crate::memory::Ledger;
+use crate::refusals::{MeetingFault, Refusal};
+use crate::tables::{ClosingRecord, CommandError, ProposalRecord, Tally, Transaction};
+use crate::types::{Level, Ordinal, Outcome, ProposalNo, Status};
 
 pub(crate) struct Business<'a> {
     pub(crate) tx: &'a Transaction<'a>,

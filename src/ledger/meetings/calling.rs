@@ -7,18 +7,11 @@ use super::roll::{Attendee, Attendees};
 use super::state::{Meeting, MeetingBasis};
 use super::statements::{EndMeeting, GiveNotice, PlanMeeting, declare};
 use super::tables::{MeetingRecord, meeting_rules};
-use crate::authority::operation::{Caller, Operation, OperationSpec, check_text};
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::AgentId;
-use crate::types::kinds::Role;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, check_text};
+use crate::memory::Ledger;
+use crate::refusals::{MeetingFault, Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, CommandError, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, EventKind, Principal, Role};
 
 /// The greatest length of a meeting's title and place, in bytes.
 const LINE_BYTES_MAX: usize = 400;

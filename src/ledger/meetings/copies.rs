@@ -8,17 +8,11 @@ use serde_json::value::RawValue;
 
 use super::tables::MeetingRecord;
 use crate::count::TieRule;
-use crate::documents::document::{Document, read_document_text};
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::meeting::MeetingFault;
-use crate::tables::archive::ArchiveError;
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::counting::{CountingSettings, NONE_OPTION};
-use crate::types::ids::{OptionId, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
+use crate::documents::{Document, ProposalSettings, read_document_text};
+use crate::memory::Ledger;
+use crate::refusals::MeetingFault;
+use crate::tables::{ArchiveError, CommandError, Transaction};
+use crate::types::{CountingSettings, Level, NONE_OPTION, OptionId, Outcome, ProposalNo, Status};
 
 /// A proposal's text, document and settings.
 pub(super) struct Wording {

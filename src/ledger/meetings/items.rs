@@ -6,19 +6,12 @@ use aegis_crypto::claims::Step;
 use super::copies::Wording;
 use super::state::Meeting;
 use super::tables::{AgendaItem, MeetingRecord};
-use crate::documents::document::{Deadline, Document};
-use crate::documents::settings::{ItemLinks, ProposalSettings};
-use crate::memory::state::Ledger;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::refusal::Refusal;
-use crate::rules::meeting::MeetingRules;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::ProposalRecord;
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::ProposalNo;
-use crate::types::kinds::{Method, Outcome, ProposalType};
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::documents::{Deadline, Document, ItemLinks, ProposalSettings};
+use crate::memory::Ledger;
+use crate::refusals::{MeetingFault, Refusal};
+use crate::rules::MeetingRules;
+use crate::tables::{ArchiveError, CommandError, ProposalRecord, Transaction};
+use crate::types::{Method, Outcome, Principal, ProposalNo, ProposalType, Status};
 
 /// The number of proposals up to which any member can add one to a meeting.
 const ITEMS_OF_MEMBERS_MAX: u32 = 200;

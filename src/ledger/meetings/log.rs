@@ -9,11 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::statements::{
     AcceptProxy, Attend, CallLast, EndMeeting, GiveNotice, GiveProxy, OpenVote, PlanMeeting, RecordLot, SignMinutes,
 };
-use crate::authority::operation::written;
-use crate::authority::signed::{STATEMENT_BYTES_MAX, check_order_times};
-use crate::refusals::meeting::MeetingFault;
-use crate::types::ids::{AgentId, LedgerTime, Ordinal, ProposalNo};
-use crate::types::level::Level;
+use crate::authority::{STATEMENT_BYTES_MAX, check_order_times, written};
+use crate::refusals::MeetingFault;
+use crate::types::{AgentId, LedgerTime, Level, Ordinal, ProposalNo};
 
 /// Something that has happened in a meeting. The JSON of an act is the document that its author has signed. New variants are
 /// appended.

@@ -6,20 +6,15 @@ use super::calling::AppliedEntry;
 use super::log::{DraftedMinutes, MeetingEvent, SealedText, VoteClosing};
 use super::statements::{DraftMinutes, RecordLot, SignMinutes, declare};
 use super::tables::{MeetingRecord, MinutesText, minutes_text};
-use crate::authority::operation::{Caller, Operation, OperationSpec};
+use crate::authority::{Caller, Operation, OperationSpec};
 use crate::count::TieRule;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, ClosingRecord, ProposalRecord};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{AgentId, OptionId};
-use crate::types::kinds::Outcome;
-use crate::types::principal::AuthorizedGroup;
+use crate::memory::Ledger;
+use crate::refusals::{MeetingFault, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, AgentRecord, ArchiveError, ClosingRecord, CommandError, CommandResult, ProposalRecord, Transaction,
+};
 use crate::types::salted::salted;
+use crate::types::{AgentId, AuthorizedGroup, OptionId, Outcome};
 
 pub const NAME_SUBJECT: &str = "name";
 pub const NOTES_SUBJECT: &str = "notes";

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::log::{MeetingEntry, MeetingEvent};
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::types::{AgentId, LedgerTime};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldProxy {

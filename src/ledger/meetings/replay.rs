@@ -5,8 +5,8 @@ use aegis_crypto::Digest;
 use super::log::{LogFault, MeetingEntry, MeetingEvent};
 use super::roll::Attendees;
 use super::state::{Meeting, MeetingBasis};
-use crate::refusals::meeting::MeetingFault;
-use crate::types::ids::AgentId;
+use crate::refusals::MeetingFault;
+use crate::types::AgentId;
 
 /// The state of a meeting after some entries of its log.
 #[derive(Clone, Debug)]

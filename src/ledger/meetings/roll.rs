@@ -6,10 +6,10 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::count::Weight;
-use crate::refusals::meeting::MeetingFault;
-use crate::rules::meeting::MeetingRules;
-use crate::tables::record::MeetingTerms;
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::refusals::MeetingFault;
+use crate::rules::MeetingRules;
+use crate::tables::MeetingTerms;
+use crate::types::{AgentId, LedgerTime};
 
 /// The number of times that a member can arrive or give a proxy in one meeting. Nothing limits leaving and withdrawing.
 const CHANGES_MAX: u32 = 20;

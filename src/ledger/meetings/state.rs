@@ -8,10 +8,9 @@ use serde::{Deserialize, Serialize};
 use super::log::{MeetingEntry, MeetingEvent, RoundOf};
 use super::roll::{Attendee, Attendees, answer_proxy, give_proxy};
 use super::statements::{GiveNotice, PlanMeeting, RecordLot};
-use crate::refusals::meeting::MeetingFault;
-use crate::rules::meeting::MeetingRules;
-use crate::rules::policy::Policy;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo, SpaceId};
+use crate::refusals::MeetingFault;
+use crate::rules::{MeetingRules, Policy};
+use crate::types::{AgentId, LedgerTime, ProposalNo, SpaceId};
 
 const DAY_S: u64 = 86_400;
 /// Members can sign in this long before the start, in seconds.

@@ -2,11 +2,9 @@
 
 use aegis_crypto::Digest;
 
-use crate::authority::operation::{OperationInput, OperationSpec, input};
-use crate::tables::duties::AfterRestore;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{OperationInput, OperationSpec, input};
+use crate::tables::AfterRestore;
+use crate::types::{AgentId, AuthorizedGroup, LedgerTime, Level, ProposalNo};
 
 pub(super) const fn declare<I: OperationInput>(
     name: &'static str,

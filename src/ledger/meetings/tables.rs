@@ -8,13 +8,10 @@ use serde::{Deserialize, Serialize};
 use super::log::MeetingEntry;
 use super::roll::{Attendee, Attendees};
 use super::state::Meeting;
-use crate::documents::settings::ItemLinks;
-use crate::rules::meeting::MeetingRules;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
-use crate::tables::record::{Record, key, record};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo, SpaceId};
+use crate::documents::ItemLinks;
+use crate::rules::MeetingRules;
+use crate::tables::{Archive, ArchiveError, Change, Record, ScanOrder, Table, Transaction, key, record};
+use crate::types::{AgentId, LedgerTime, ProposalNo, SpaceId};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AdoptedRules {

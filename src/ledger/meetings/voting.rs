@@ -9,22 +9,15 @@ use super::roll::{Attendees, Roll};
 use super::state::Meeting;
 use super::statements::{CallLast, CancelVote, OpenVote, declare};
 use super::tables::{MeetingRecord, MinutesText};
-use crate::authority::operation::{Caller, Operation, OperationSpec};
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{ElectorateRecord, FrozenTerms, LastCall, MeetingTerms, ProposalRecord};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::lifecycle::Status;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec};
+use crate::memory::Ledger;
+use crate::refusals::{MeetingFault, Reason, Receipt, Refusal};
+use crate::rules::Policy;
+use crate::tables::{
+    AfterRestore, ArchiveError, CommandError, CommandResult, ElectorateRecord, FrozenTerms, LastCall, MeetingTerms,
+    ProposalRecord, Transaction, outcome_of,
+};
+use crate::types::{AgentId, AuthorizedGroup, EventKind, LedgerTime, Outcome, ProposalNo, Status};
 
 /// A meeting whose log ends with the opening of a vote.
 pub(crate) struct MeetingOpening<'m> {

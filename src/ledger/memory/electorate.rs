@@ -5,12 +5,8 @@
 
 mod shared;
 
-use crate::tables::archive::ArchiveError;
-use crate::tables::lists::PART_LEN;
-use crate::tables::record::{Elector, ElectorIndex, ElectorateRecord, ProposalRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::level::Level;
+use crate::tables::{ArchiveError, Elector, ElectorIndex, ElectorateRecord, PART_LEN, ProposalRecord, Transaction};
+use crate::types::{AgentId, Level, ProposalNo};
 use shared::{PART_LEN_MIN, SharedElectorate};
 
 fn to_usize(index: ElectorIndex) -> usize {

@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::secret::JointKey;
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::condition::Scalar;
-use crate::types::ids::ProposalNo;
+use crate::tables::{
+    Archive, ArchiveError, JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord, Transaction,
+};
+use crate::types::{ProposalNo, Scalar};
 
 /// The parameter that allows secret votes. They stay an experiment until somebody outside the project has reviewed the
 /// proofs.

@@ -6,26 +6,20 @@ use aegis_crypto::Signatures;
 
 use crate::memory::key_stock::KeyStock;
 use crate::memory::settlement::chores_left;
-use crate::memory::signers::Signers;
-use crate::memory::state::Ledger;
-use crate::memory::state::agenda::{Agenda, OpenProposal};
+use crate::memory::state::agenda::Agenda;
 use crate::memory::state::agents::Agents;
 use crate::memory::state::approval_rules::ApprovalRules;
 use crate::memory::state::conduct::Conduct;
-use crate::memory::state::deciders::DecidersRecord;
 use crate::memory::state::delegations::Delegations;
 use crate::memory::state::erasures::Erasures;
-use crate::memory::state::policies::Policies;
-use crate::memory::state::spaces::{ProposalSpace, Spaces};
-use crate::memory::state::voting::{RecordedBallot, StatementId, Voting, half};
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, ProposalRecord, Record, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{ProposalNo, VoteId};
-use crate::types::lifecycle::Status;
-use crate::{tables::epochs, tables::space_index, tables::tree};
+use crate::memory::state::spaces::Spaces;
+use crate::memory::state::voting::{RecordedBallot, half};
+use crate::memory::{DecidersRecord, Ledger, OpenProposal, Policies, ProposalSpace, Signers, StatementId, Voting};
+use crate::tables::{
+    Archive, ArchiveError, BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, Genesis, ProposalRecord, Record,
+    ScanOrder, Table, Transaction, epochs, key, space_index, tree,
+};
+use crate::types::{ProposalNo, Status, VoteId};
 
 impl Ledger {
     /// Loads the ledger from the tables. If the tables are empty, returns the ledger of a new cluster.

@@ -5,12 +5,9 @@ use std::collections::BTreeSet;
 use aegis_crypto::claims::{BallotAnswer, Rank};
 
 use crate::count::OptionNo;
-use crate::refusals::counting::CountingFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::FrozenTerms;
-use crate::types::choice::{Choice, Marks};
-use crate::types::kinds::Method;
+use crate::refusals::{CountingFault, Reason, Refusal};
+use crate::tables::FrozenTerms;
+use crate::types::{Choice, Marks, Method};
 
 impl Marks {
     /// The side that the ballot takes, or `Abstain`. `None` if the ballot marks options.

@@ -10,15 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 
 use crate::count::Weight;
-use crate::memory::support::Support;
-use crate::memory::tally::{OutstandingVotes, TallyRules};
 use crate::memory::voting_rights::VotingRights;
-use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, Tally};
-use crate::types::choice::{Choice, Marks};
-use crate::types::ids::AgentId;
-use crate::types::kinds::Method;
-use crate::types::number::Ppb;
-use crate::types::tally_version::tally_version_with_departures;
+use crate::memory::{OutstandingVotes, Support, TallyRules};
+use crate::tables::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, Tally};
+use crate::types::{AgentId, Choice, Marks, Method, Ppb, tally_version_with_departures};
 
 /// The greatest number of delegations between an elector and the delegate who votes for it.
 pub const HOPS_MAX: usize = 16;

@@ -9,17 +9,12 @@
 
 use std::ops::Range;
 
-use crate::memory::state::Ledger;
-use crate::memory::state::voting::Voting;
-use crate::memory::tally::{is_contested, side_of_most};
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::lists::PART_LEN;
-use crate::tables::record::{Answered, AnswersRecord, Chore, ClosingRecord, FrozenTerms, ProposalRecord, Tally};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Choice;
-use crate::types::ids::{Ordinal, ProposalNo};
-use crate::types::kinds::{Outcome, right_side};
+use crate::memory::{Ledger, Voting, is_contested, side_of_most};
+use crate::tables::{
+    Answered, AnswersRecord, Archive, ArchiveError, Chore, ClosingRecord, FrozenTerms, PART_LEN, ProposalRecord,
+    ScanOrder, Table, Tally, Transaction,
+};
+use crate::types::{Choice, Ordinal, Outcome, ProposalNo, right_side};
 
 /// The maximum number of chores at the beginning of a log entry. Each chore updates at most [`PART_LEN`] voters.
 const CHORES_PER_ENTRY_MAX: usize = 4;

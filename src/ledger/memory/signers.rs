@@ -2,13 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::memory::key_stock::is_true;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::condition::Scalar;
-use crate::types::ids::{LedgerTime, ProposalNo};
-use crate::types::signing::SignatureId;
+use crate::memory::is_true;
+use crate::tables::{
+    Archive, ArchiveError, Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord,
+    Transaction,
+};
+use crate::types::{LedgerTime, ProposalNo, Scalar, SignatureId};
 
 /// The parameter that allows signers. They stay an experiment until somebody outside the project has reviewed them.
 pub const SIGNERS_PARAMETER: &str = "experiments.signers";

@@ -17,12 +17,10 @@ use std::ops::Range;
 use aegis_crypto::Signatures;
 use aegis_crypto::merkle::Frontier;
 
+use crate::memory::Signers;
 use crate::memory::key_stock::KeyStock;
-use crate::memory::signers::Signers;
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{CommitteeRecord, CoreRecord};
-use crate::types::ids::{LogIndex, Ordinal, ProposalNo};
-use crate::types::numbers::{BALLOTS_LEFT_OUT, position};
+use crate::tables::{CommitteeRecord, CoreRecord, TrustRoot};
+use crate::types::{BALLOTS_LEFT_OUT, LogIndex, Ordinal, ProposalNo, position};
 use agenda::Agenda;
 use agents::Agents;
 use approval_rules::ApprovalRules;

@@ -2,11 +2,10 @@
 
 use serde::Serialize;
 
-use crate::memory::tally::{OutstandingVotes, TallyRules};
-use crate::rules::safeguards::{SupportRule, more_than_a_third};
-use crate::tables::record::{FrozenTerms, Safeguards, Tally};
-use crate::types::choice::Choice;
-use crate::types::kinds::{Outcome, PowerSource};
+use crate::memory::{OutstandingVotes, TallyRules};
+use crate::rules::{SupportRule, more_than_a_third};
+use crate::tables::{FrozenTerms, Safeguards, Tally};
+use crate::types::{Choice, Outcome, PowerSource};
 
 /// The supporters and opponents of a proposal, by heads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

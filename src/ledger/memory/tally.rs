@@ -1,16 +1,9 @@
 //! Counting: turns a tally into an outcome. The cost does not depend on the number of ballots. The functions are pure,
 //! so tests can compare them with a naive implementation.
 
-use crate::rules::policy::FALLBACK_ROUND;
-use crate::rules::policy::Policy;
-use crate::rules::requirement::{Requirement, ShareBase};
-use crate::rules::safeguards::{SupportRule, more_than_a_third};
-use crate::tables::record::{FrozenTerms, ProposalRecord, Tally};
-use crate::types::choice::Choice;
-use crate::types::counting::{Majority, PresentRule};
-use crate::types::kinds::{Method, Outcome};
-use crate::types::level::Level;
-use crate::types::number::{Ppb, Ratio};
+use crate::rules::{FALLBACK_ROUND, Policy, Requirement, ShareBase, SupportRule, more_than_a_third};
+use crate::tables::{FrozenTerms, ProposalRecord, Tally};
+use crate::types::{Choice, Level, Majority, Method, Outcome, Ppb, PresentRule, Ratio};
 
 /// With fewer voters, the share of flagged ones says nothing.
 pub const FLAGGED_SHARE_VOTERS_MIN: u64 = 5;
@@ -421,8 +414,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::types::kinds::{Category, EarlyClose, Tie};
-    use crate::types::number::Ratio;
+    use crate::types::{Category, EarlyClose, Ratio, Tie};
 
     /// Collects the outcomes of all possible continuations.
     fn reachable(tally: Tally, rules: &TallyRules<'_>, left: &[Ppb], seen: &mut Vec<Outcome>) {

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::tables::record::{Elector, ElectorIndex};
-use crate::types::number::Ppb;
+use crate::tables::{Elector, ElectorIndex};
+use crate::types::Ppb;
 
 /// The voting rights of a round's electors, by their indices.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

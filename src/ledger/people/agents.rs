@@ -6,25 +6,18 @@ use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Jwk, Jws, Kid, PublicKey, Typ, UncheckedJwk};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::{PermissionSubject, forbidden};
-use crate::authority::signed::{LEEWAY_S, STATEMENT_BYTES_MAX};
-use crate::memory::state::Ledger;
-use crate::memory::state::spaces::SpaceRecord;
+use crate::authority::{
+    Caller, LEEWAY_S, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, forbidden, input,
+};
+use crate::memory::{Ledger, SpaceRecord};
 use crate::people::power::power_after;
-use crate::refusals::answer::{AgentReceipt, Receipt};
-use crate::refusals::reason::{OracleTask, Reason};
-use crate::refusals::refusal::Refusal;
-use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord, SettingRecord, Stake};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::ids::{AgentId, AgentNo, LedgerTime};
-use crate::types::kinds::{Role, Standing};
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::refusals::{AgentReceipt, OracleTask, Reason, Receipt, Refusal};
+use crate::rules::{REPORT_WEIGHTS_FIELD, ReportWeights};
+use crate::tables::{
+    AfterRestore, AgentRecord, AgentSummary, ArchiveError, CommandError, CommandResult, Report, RetiredKeyRecord,
+    SettingRecord, Stake, Transaction, outcome_of,
+};
+use crate::types::{AgentId, AgentNo, AuthorizedGroup, LedgerTime, Level, Ppb, Principal, Role, Standing};
 
 /// The greatest weight of an agent.
 pub const WEIGHT_MAX: u32 = 1_000_000;

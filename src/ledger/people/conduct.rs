@@ -1,16 +1,10 @@
 //! Changes of reputations.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{AgentId, AgentNo};
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt};
+use crate::tables::{AfterRestore, CommandError, CommandResult, Transaction};
+use crate::types::{AgentId, AgentNo, AuthorizedGroup, Level, Ppb};
 
 /// The value of both scores after a reset.
 const RESET: Ppb = Ppb(700_000_000);

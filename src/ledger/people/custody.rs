@@ -6,21 +6,14 @@
 
 use aegis_crypto::{Jws, Kid, PublicKey, Typ};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::memory::state::Ledger;
-use crate::people::deciders::OBJECTION_S;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, Record, RetiredKeyRecord, TimedKey};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, LedgerTime};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, input};
+use crate::memory::Ledger;
+use crate::people::OBJECTION_S;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, AgentRecord, Archive, ArchiveError, CommandResult, Record, RetiredKeyRecord, TimedKey, Transaction,
+};
+use crate::types::{AgentId, AuthorizedGroup, LedgerTime, Level, Principal};
 
 input! {
     /// Reject a public key that somebody else has registered for you

@@ -13,27 +13,16 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::{Jws, Typ};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input, written};
-use crate::authority::permission::PermissionSubject;
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::documents::document::Document;
-use crate::documents::effects::UndoRecord;
-use crate::memory::state::Ledger;
-use crate::memory::state::deciders::{DeciderList, DecidersRecord, NextDeciders, SignedDeciderList};
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{Effect, ElectorateRecord, ProposalRecord, Tally, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, AgentNo, LedgerTime, ProposalNo};
-use crate::types::kinds::PowerSource;
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, input, written};
+use crate::documents::{Document, UndoRecord};
+use crate::memory::{DeciderList, DecidersRecord, Ledger, NextDeciders, SignedDeciderList};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::rules::Policy;
+use crate::tables::{
+    AfterRestore, Archive, ArchiveError, CommandResult, Effect, ElectorateRecord, ProposalRecord, Table, Tally,
+    Transaction, key,
+};
+use crate::types::{AgentId, AgentNo, AuthorizedGroup, LedgerTime, Level, PowerSource, Ppb, ProposalNo};
 
 /// The time in seconds before a list by administrators takes effect, and before a key counts that somebody else has
 /// added to a decider.

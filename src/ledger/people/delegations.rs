@@ -12,20 +12,11 @@
 //! always be revoked. If a wider delegation then applies and closes a circle, the agents in the circle are counted with
 //! the ballots of those among them who vote.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::memory::state::Ledger;
-use crate::memory::state::delegations::DelegationRecord;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::Record as _;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, AgentNo, LedgerTime};
-use crate::types::kinds::DelegationScope;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, input};
+use crate::memory::{DelegationRecord, Ledger};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, ArchiveError, CommandResult, Record as _, Transaction};
+use crate::types::{AgentId, AgentNo, AuthorizedGroup, DelegationScope, LedgerTime, Level};
 
 input! {
     /// Let another agent vote for you

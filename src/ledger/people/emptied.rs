@@ -2,24 +2,14 @@
 
 use std::ops::ControlFlow;
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::memory::state::spaces::ProposalSpace;
-use crate::people::spaces::unknown;
-use crate::refusals::answer::Receipt;
-use crate::refusals::deletion::DeletionFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{ArchiveError, ScanOrder};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{Record as _, SpaceDeletion};
-use crate::tables::space_index;
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{Name, SpaceId};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::{Ledger, ProposalSpace};
+use crate::people::unknown;
+use crate::refusals::{DeletionFault, Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, ArchiveError, CommandResult, Record as _, ScanOrder, SpaceDeletion, Table, Transaction, space_index,
+};
+use crate::types::{AuthorizedGroup, Level, Name, SpaceId};
 
 input! {
     /// Remove an empty space

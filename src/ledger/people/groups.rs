@@ -1,18 +1,10 @@
 //! Groups of agents. Proposals can ask the members of a group instead of the whole space.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::AgentRecord;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, Name};
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, AgentRecord, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, Level, Name, Role};
 
 /// The maximum number of groups of an agent.
 pub const GROUPS_MAX: usize = 64;

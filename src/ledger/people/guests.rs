@@ -15,14 +15,14 @@ use aegis_crypto::key::SIGNATURE_LEN;
 use aegis_crypto::{Jwk, Jws, Kid, Typ, jws};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::memory::state::Ledger;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::{AgentKey, AgentRecord, AgentSummary, OrderSeqRecord, key, record};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::AgentId;
+use crate::authority::STATEMENT_BYTES_MAX;
+use crate::memory::Ledger;
+use crate::refusals::Refusal;
+use crate::tables::{
+    AgentKey, AgentRecord, AgentSummary, Archive, ArchiveError, CommandError, OrderSeqRecord, ScanOrder, Table,
+    Transaction, key, record,
+};
+use crate::types::AgentId;
 
 /// How many removed guests each log entry checks.
 const GUESTS_PER_ENTRY: usize = 8;

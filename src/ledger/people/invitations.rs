@@ -10,25 +10,16 @@ use aegis_crypto::claims::RegistrationClaims;
 use aegis_crypto::{Digest, Jws, Typ};
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{ArgumentValue, Caller, Form, Operation, OperationSpec, input};
-use crate::authority::permission::{PermissionSubject, Subject};
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::memory::state::Ledger;
-use crate::people::agents::{Registration, WEIGHT_MAX};
+use crate::authority::{
+    ArgumentValue, Caller, Form, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, Subject, input,
+};
+use crate::memory::Ledger;
+use crate::people::Registration;
+use crate::people::agents::WEIGHT_MAX;
 use crate::people::keys::AddKey;
-use crate::refusals::answer::Receipt;
-use crate::refusals::invitation::{INVITATION_RULE, InvitationFault};
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, LedgerTime};
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::refusals::{INVITATION_RULE, InvitationFault, Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, ArchiveError, CommandError, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, EventKind, LedgerTime, Level, Ppb, Principal, Role};
 use record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
 
 impl From<InvitationFault> for CommandError {

@@ -3,19 +3,12 @@
 
 use aegis_crypto::{Jwk, Kid};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
 use crate::people::agents::{ExpectedClaims, check_retired};
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentKey, AgentRecord, RetiredKeyRecord};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::AgentId;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, AgentKey, AgentRecord, CommandResult, RetiredKeyRecord, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, Level};
 
 /// The maximum number of keys that an agent has at the same time.
 pub const KEYS_MAX: usize = 8;

@@ -17,3 +17,10 @@ pub(crate) mod power;
 pub(crate) mod removal;
 pub(crate) mod spaces;
 pub(crate) mod tokens;
+
+pub(crate) use agents::Registration;
+pub(crate) use custody::refusing_key;
+pub(crate) use deciders::{OBJECTION_S, is_decided_by_deciders};
+pub(crate) use guests::GuestKeyRecord;
+pub(crate) use invitations::record::{InvitationPurpose, InvitationsRecord};
+pub(crate) use spaces::unknown;

@@ -1,19 +1,12 @@
 //! Renaming agents and spaces. Everything else refers to them by their ids, which never change.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
 use crate::people::agents::check_name;
-use crate::people::spaces::unknown;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::{AgentId, DEFAULT_SPACE, Name};
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::people::unknown;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, DEFAULT_SPACE, Level, Name, Role};
 
 input! {
     /// Rename an agent

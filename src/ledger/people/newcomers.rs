@@ -1,10 +1,8 @@
 //! The electors of a vote are fixed when it opens. They cannot change the cluster once they no longer speak for it.
 
-use crate::memory::state::Ledger;
-use crate::people::deciders::is_decided_by_deciders;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{FrozenTerms, ProposalRecord, Tally};
-use crate::tables::transaction::Transaction;
+use crate::memory::Ledger;
+use crate::people::is_decided_by_deciders;
+use crate::tables::{ArchiveError, FrozenTerms, ProposalRecord, Tally, Transaction};
 
 impl Ledger {
     /// Returns true if a proposal that its electors approve must be cancelled.

@@ -3,16 +3,11 @@
 //! This role applies to the whole cluster and is independent of the agent's role in its space, where it can be anything
 //! from a reader to an owner.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::AgentId;
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt};
+use crate::tables::{AfterRestore, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, Level};
 
 input! {
     /// Make an agent an operator

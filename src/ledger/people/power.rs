@@ -5,18 +5,12 @@ use std::collections::BTreeMap;
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::merkle;
 
-use crate::documents::document::{Document, Electorate, ElectorateFilter};
-use crate::memory::poll::HOPS_MAX;
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::rules::report_weights::ReportWeights;
-use crate::rules::secret::SECRET_BALLOTS_MIN;
-use crate::tables::record::{AgentSummary, Elector, ElectorateRecord, FrozenTerms, NoPower, Stake};
-use crate::types::ids::{AgentId, AgentNo, LedgerTime, SpaceId};
-use crate::types::kinds::{Category, PowerSource, ProposalType, Role};
-use crate::types::number::{Ppb, Ratio};
+use crate::documents::{Document, Electorate, ElectorateFilter};
+use crate::memory::{HOPS_MAX, Ledger};
+use crate::refusals::{Reason, Refusal};
+use crate::rules::{Policy, ReportWeights, SECRET_BALLOTS_MIN};
+use crate::tables::{AgentSummary, Elector, ElectorateRecord, FrozenTerms, NoPower, Stake};
+use crate::types::{AgentId, AgentNo, Category, LedgerTime, PowerSource, Ppb, ProposalType, Ratio, Role, SpaceId};
 
 /// A report changes an agent's power only if the difference is greater than this.
 const IGNORED_DIFFERENCE: u64 = 50_000_000;
@@ -287,7 +281,7 @@ impl Elector {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tables::record::Report;
+    use crate::tables::Report;
 
     fn report(all: u64) -> Report {
         Report {

@@ -1,17 +1,10 @@
 //! Removing agents, one at a time or in batches.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::AgentId;
-use crate::types::kinds::{Role, Standing};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, CommandError, CommandResult, Transaction};
+use crate::types::{AgentId, AuthorizedGroup, Level, Role, Standing};
 
 pub(crate) const REMOVE: OperationSpec = OperationSpec {
     role: Some(Role::Owner),

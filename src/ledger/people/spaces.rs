@@ -7,25 +7,15 @@
 
 use aegis_crypto::Hasher;
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::{PermissionSubject, Subject, forbidden};
-use crate::documents::ballot::Ballot;
-use crate::documents::document::Document;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::ErasureSubject;
-use crate::memory::state::spaces::{Quota, SpaceRecord};
-use crate::refusals::answer::Receipt;
-use crate::refusals::deletion::DeletionFault;
-use crate::refusals::reason::{Limit, Reason};
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentSummary, Effect};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{AgentId, DEFAULT_SPACE, LedgerTime, Name, SpaceId};
-use crate::types::kinds::{Category, Role};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, Subject, forbidden, input};
+use crate::documents::{Ballot, Document};
+use crate::memory::{ErasureSubject, Ledger, Quota, SpaceRecord};
+use crate::refusals::{DeletionFault, Limit, Reason, Receipt, Refusal};
+use crate::rules::Policy;
+use crate::tables::{AfterRestore, AgentSummary, CommandError, CommandResult, Effect, Transaction};
+use crate::types::{
+    AgentId, AuthorizedGroup, Category, DEFAULT_SPACE, LedgerTime, Level, Name, Principal, Role, SpaceId,
+};
 
 /// The maximum number of spaces in a cluster.
 pub const SPACES_MAX: usize = 10_000;

@@ -2,20 +2,12 @@
 
 use aegis_crypto::Digest;
 
-use crate::authority::operation::OperationSpec;
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
+use crate::authority::{OperationSpec, PermissionSubject};
+use crate::memory::Ledger;
 use crate::people::agents::check_name;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{Record, TokenGrant, TokenHolder, TokenRecord};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::TokenNo;
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, CommandResult, Record, TokenGrant, TokenHolder, TokenRecord, Transaction};
+use crate::types::{AuthorizedGroup, Level, Principal, Role, TokenNo};
 
 pub(crate) const ISSUE: OperationSpec = OperationSpec {
     role: Some(Role::Owner),

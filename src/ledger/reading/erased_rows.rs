@@ -2,14 +2,12 @@
 //!
 //! The keys follow from the orders in the tables. So a node has to remember only when it last cleaned its files.
 
-use crate::approvals::overrides::OverrideRecord;
-use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, ErasureState, ErasureSubject, OldBallots};
+use crate::approvals::OverrideRecord;
+use crate::memory::{CleanedNodeRecord, ErasureRecord, ErasureState, ErasureSubject, OldBallots};
 use crate::reading::query::deleted_ballots;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRecord, ClosingRecord, Record as _, key};
-use crate::tables::table::Table;
-use crate::texts::erasing::{rows_after, vote_of};
-use crate::types::ids::AgentId;
+use crate::tables::{Archive, ArchiveError, BallotRecord, ClosingRecord, Record as _, Table, key};
+use crate::texts::{rows_after, vote_of};
+use crate::types::AgentId;
 
 /// The tables that have something of a ballot's reason. Their keys begin with the proposal.
 const OF_REASONS: [Table; 3] = [Table::Ballots, Table::Texts, Table::Answers];

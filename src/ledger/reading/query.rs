@@ -41,42 +41,22 @@ use std::ops::ControlFlow;
 use aegis_crypto::{Digest, Hasher};
 
 use crate::count::Winners;
-use crate::decisions::hidden::HiddenRounds;
-use crate::decisions::truth::TruthRecord;
-use crate::documents::repeats::Repeats;
-use crate::documents::settings::ProposalSettings;
-use crate::documents::zone::ZoneOffsets;
-use crate::memory::state::conduct::ConductRecord;
-use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, RetentionRecord};
-use crate::memory::state::policies::Policies;
-use crate::memory::support::SupportFigures;
+use crate::decisions::{HiddenRounds, TruthRecord};
+use crate::documents::{ProposalSettings, Repeats, ZoneOffsets};
+use crate::memory::{CleanedNodeRecord, ConductRecord, ErasureRecord, Policies, RetentionRecord, SupportFigures};
 use crate::results::FullResult;
-use crate::rules::policy::Policy;
+use crate::rules::Policy;
 use crate::schedules::ScheduleRecord;
-use crate::secret::progress::waiting_secret_votes;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, last_number};
-use crate::tables::record::AgentRecord;
-use crate::tables::record::BallotRecord;
-use crate::tables::record::ClosingRecord;
-use crate::tables::record::CoreRecord;
-use crate::tables::record::DeletedBallots;
-use crate::tables::record::EvidenceRecord;
-use crate::tables::record::FrozenTerms;
-use crate::tables::record::ProposalRecord;
-use crate::tables::record::Record;
-use crate::tables::record::RoundRecord;
-use crate::tables::record::Tally;
-use crate::tables::record::TokenRecord;
-use crate::tables::record::key;
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::counting::CountingSettings;
-use crate::types::ids::{AgentId, AgentNo, ErasureNo, OptionId, Ordinal, ProposalNo, TokenNo, VoteId};
-use crate::types::kinds::{Outcome, ProposalType};
-use crate::types::lifecycle::Status;
-use crate::types::number::Ppb;
-use crate::types::principal::Principal;
-use crate::types::salted::without_salt;
+use crate::secret::waiting_secret_votes;
+use crate::tables::{
+    AgentRecord, Archive, ArchiveError, BallotRecord, ClosingRecord, CoreRecord, DeletedBallots, EvidenceRecord,
+    FrozenTerms, ProposalRecord, Record, RoundRecord, ScanOrder, Table, Tally, TokenRecord, Transaction, key,
+    last_number,
+};
+use crate::types::{
+    AgentId, AgentNo, CountingSettings, ErasureNo, OptionId, Ordinal, Outcome, Ppb, Principal, ProposalNo,
+    ProposalType, Status, TokenNo, VoteId, without_salt,
+};
 use rows::Rows;
 
 pub use crate::approvals::rules::required::requires_rules;

@@ -1,18 +1,15 @@
 //! Lists the decisions that an order to erase texts waits for, and the texts that it leaves.
 
 use crate::deletions::dependent_of;
-use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
+use crate::memory::{ErasureRecord, ErasureState, ErasureSubject};
 use crate::reading::query::{self, ProposalFilter, ROWS_SCANNED_MAX};
-use crate::refusals::deletion::DeletionFault;
-use crate::signers::lifecycle::signer_defined_by;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AppealRecord, BallotRecord, ProposalRecord, Record, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::texts::erasing::{can_be_voted_on_again, is_document_erased, rows_after, vote_of, without_appeals};
-use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo};
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::refusals::DeletionFault;
+use crate::signers::signer_defined_by;
+use crate::tables::{
+    AppealRecord, Archive, ArchiveError, BallotRecord, ProposalRecord, Record, Table, Transaction, key,
+};
+use crate::texts::{can_be_voted_on_again, is_document_erased, rows_after, vote_of, without_appeals};
+use crate::types::{AgentId, LedgerTime, Name, Principal, ProposalNo, Status};
 
 /// The maximum length of each list.
 const LISTED_MAX: usize = 100;

@@ -9,15 +9,13 @@ use std::borrow::Cow;
 use std::ops::ControlFlow;
 use std::sync::OnceLock;
 
-use crate::decisions::hidden::HiddenAnswerFilter;
-use crate::indexing::owner::{RowOwner, owner};
-use crate::memory::state::spaces::SpaceRecord;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
-use crate::tables::record::key;
-use crate::tables::space_index::{self, INDEXED, IndexedRange};
-use crate::tables::table::Table;
-use crate::texts::erasing::rows_after;
-use crate::types::ids::{AgentId, SpaceId};
+use crate::decisions::HiddenAnswerFilter;
+use crate::indexing::RowOwner;
+use crate::indexing::owner::owner;
+use crate::memory::SpaceRecord;
+use crate::tables::{Archive, ArchiveError, INDEXED, IndexedRange, ScanOrder, Table, Visitor, key, space_index};
+use crate::texts::rows_after;
+use crate::types::{AgentId, SpaceId};
 
 /// With more public spaces than this, a list of all spaces is faster without the index.
 const PUBLIC_SPACES_MAX: usize = 64;

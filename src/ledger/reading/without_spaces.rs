@@ -4,10 +4,8 @@ use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use crate::indexing::owner::owner;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
-use crate::tables::record::{Record as _, TokenHolder, TokenRecord};
-use crate::tables::table::Table;
-use crate::types::ids::SpaceId;
+use crate::tables::{Archive, ArchiveError, Record as _, ScanOrder, Table, TokenHolder, TokenRecord, Visitor};
+use crate::types::SpaceId;
 
 /// Has the rows of `archive`, except those that belong to one of the `spaces` according to `owners`.
 pub struct WithoutSpaces<'a> {

@@ -1,7 +1,7 @@
 //! A compact list of the electors' ids. It is one string, since a validator holds such a list for each open proposal.
 
-use crate::tables::record::ElectorIndex;
-use crate::types::ids::AgentId;
+use crate::tables::ElectorIndex;
+use crate::types::AgentId;
 
 /// Follows each id. It cannot occur in an id, and sorts before all characters that can.
 const END: char = '\n';

@@ -5,10 +5,9 @@ use aegis_crypto::secret::{CombineError, FalsePartialDecryption};
 use aegis_crypto::{JwsError, Kid};
 
 use crate::meetings::LogFault;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::refusal::Refusal;
-use crate::secret::certificate::KeyCertificateError;
-use crate::types::ids::AgentId;
+use crate::refusals::{MeetingFault, Refusal};
+use crate::secret::KeyCertificateError;
+use crate::types::AgentId;
 
 /// The data of a closing are inconsistent.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -4,13 +4,11 @@ use std::collections::BTreeMap;
 
 use super::terms::terms_differ;
 use super::{Recount, RecountError, compare};
-use crate::documents::document::Document;
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
+use crate::documents::{AnswerVisibility, Document, ProposalSettings};
 use crate::meetings::{Replay, Roll, check_fit};
-use crate::refusals::meeting::MeetingFault;
-use crate::tables::record::{LastCall, MeetingTerms};
-use crate::types::ids::AgentId;
-use crate::types::level::Level;
+use crate::refusals::MeetingFault;
+use crate::tables::{LastCall, MeetingTerms};
+use crate::types::{AgentId, Level};
 
 #[derive(Clone, Debug)]
 pub(super) struct MeetingEvidence {

@@ -27,16 +27,15 @@ use aegis_crypto::merkle::Frontier;
 use aegis_crypto::secret::Ciphertexts;
 use aegis_crypto::{Digest, PublicKey, Signatures};
 
-use crate::authority::signed::LEEWAY_S;
-use crate::documents::ballot::{BallotRank, CheckedBallot};
-use crate::documents::signed_ballot::SignedBallot;
-use crate::memory::poll::Poll;
+use crate::authority::LEEWAY_S;
+use crate::documents::{BallotRank, CheckedBallot, SignedBallot};
+use crate::memory::Poll;
 use crate::results::count_poll;
-use crate::secret::counting::SealedSum;
-use crate::tables::record::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS};
-use crate::tables::statement::evidence_digest;
-use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
+use crate::secret::SealedSum;
+use crate::tables::{
+    Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, INCLUSION_GRACE_MS, evidence_digest,
+};
+use crate::types::{AgentId, LedgerTime, Marks, ProposalNo};
 
 use elector_ids::ElectorIds;
 use meeting::MeetingEvidence;

@@ -4,13 +4,11 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::Ciphertexts;
 
 use super::{RecountError, RecountTerms, compare};
-use crate::documents::document::Document;
-use crate::memory::tally::OutstandingVotes;
+use crate::documents::Document;
+use crate::memory::OutstandingVotes;
 use crate::results::{FullResult, RoundResult};
-use crate::tables::record::{FrozenTerms, INCLUSION_GRACE_MS, Safeguards, Tally};
-use crate::tables::statement::{Statement, VotingTerms};
-use crate::types::ids::OptionId;
-use crate::types::kinds::{EarlyClose, Outcome};
+use crate::tables::{FrozenTerms, INCLUSION_GRACE_MS, Safeguards, Statement, Tally, VotingTerms};
+use crate::types::{EarlyClose, OptionId, Outcome};
 
 /// The result of a recount.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,12 +7,10 @@ use aegis_crypto::{Committee, Digest, Signatures};
 
 use super::fault::DecryptionFault;
 use super::{RecountError, Recounted};
-use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
-use crate::secret::certificate::KeyCertificate;
-use crate::secret::counting::{SealedSum, count_decrypted};
-use crate::tables::record::{ElectorIndex, FrozenTerms};
-use crate::tables::statement::Statement;
-use crate::types::kinds::Outcome;
+use crate::rules::SECRET_REPLACEMENTS_MAX;
+use crate::secret::{KeyCertificate, SealedSum, count_decrypted};
+use crate::tables::{ElectorIndex, FrozenTerms, Statement};
+use crate::types::Outcome;
 
 /// The sum of the encrypted ballots that were counted so far.
 #[derive(Clone, Debug)]

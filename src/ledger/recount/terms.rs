@@ -4,21 +4,16 @@ use aegis_crypto::Digest;
 use serde_json::Value;
 
 use super::{BallotFault, Recount, RecountError, RecountTerms, compare};
-use crate::authority::attested::Attested;
-use crate::decisions::proposals::round_ends;
-use crate::documents::document::{Document, Electorate};
-use crate::documents::settings::ProposalSettings;
-use crate::rules::policy::Policy;
-use crate::rules::track_record::TrackRecord;
-use crate::secret::rules::check_secret_rules;
-use crate::tables::record::FrozenTerms;
-use crate::types::choice::Alternative;
-use crate::types::counting::CountingSettings;
-use crate::types::ids::AgentId;
-use crate::types::kinds::{Category, PowerSource};
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::tally_version::{SETTINGS_TALLY_VERSION, TALLY_VERSION_MAX};
+use crate::authority::Attested;
+use crate::decisions::round_ends;
+use crate::documents::{Document, Electorate, ProposalSettings};
+use crate::rules::{Policy, TrackRecord};
+use crate::secret::check_secret_rules;
+use crate::tables::FrozenTerms;
+use crate::types::{
+    AgentId, Alternative, Category, CountingSettings, Level, PowerSource, Ppb, SETTINGS_TALLY_VERSION,
+    TALLY_VERSION_MAX,
+};
 
 /// Checks that the terms agree with each other and with the electors.
 pub(super) fn check(terms: &RecountTerms, size: usize, power: u128, root: Digest) -> Result<(), RecountError> {

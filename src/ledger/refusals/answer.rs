@@ -8,12 +8,11 @@ use aegis_crypto::{Digest, Kid};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::{Refusal, Refused};
-use crate::types::codec::{self, CodecError};
-use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, ProposalNo, TokenNo, VoteId};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
+use crate::refusals::refusal::Refused;
+use crate::refusals::{Reason, Refusal};
+use crate::types::{
+    AgentId, CodecError, ErasureNo, LedgerTime, Level, LogIndex, ProposalNo, Status, TokenNo, VoteId, codec,
+};
 
 /// The answer to a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,8 +3,7 @@
 //! A leader chooses when a ballot arrives, what comes before it, and which reason text is sent with it. So a refusal is
 //! final only if none of these can be its cause.
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::{Ineligibility, Refusal};
+use crate::refusals::{Ineligibility, Reason, Refusal};
 
 /// The cause of a ballot's refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::{AgentId, ErasureNo, Name, Ordinal, ProposalNo};
+use crate::types::{AgentId, ErasureNo, Name, Ordinal, ProposalNo};
 
 /// New variants are appended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

@@ -3,7 +3,7 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::AgentId;
+use crate::types::AgentId;
 
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

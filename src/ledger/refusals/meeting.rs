@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
+use crate::types::{AgentId, LedgerTime, ProposalNo};
 
 /// New variants are appended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

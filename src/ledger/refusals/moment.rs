@@ -3,9 +3,8 @@
 use aegis_crypto::json;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::types::ids::LedgerTime;
+use crate::refusals::{Reason, Refusal};
+use crate::types::LedgerTime;
 
 /// Reads an RFC 3339 time.
 pub(crate) fn parse_time(field: &str, text: &str) -> Result<LedgerTime, Refusal> {
@@ -33,7 +32,7 @@ pub(crate) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<LedgerTi
 pub(crate) mod optional {
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-    use crate::types::ids::LedgerTime;
+    use crate::types::LedgerTime;
 
     #[derive(Serialize, Deserialize)]
     #[serde(transparent)]

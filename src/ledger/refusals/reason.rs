@@ -22,22 +22,15 @@ use serde::{Deserialize, Serialize};
 
 use self::phrases::{ask_again, choice_of, no_joint_key, own_space, possible_truths, rounds_text, together};
 pub(crate) use self::values::{Limit, OracleTask, OtherKey, Unit};
-use crate::refusals::counting::CountingFault;
-use crate::refusals::deletion::DeletionFault;
-use crate::refusals::format::FormatFault;
-use crate::refusals::invitation::InvitationFault;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::signer::SignerFault;
-use crate::refusals::standing::StandingFault;
-use crate::refusals::tier::TierFault;
-use crate::refusals::zone::ZoneFault;
-use crate::types::colour::{Colour, ColourError};
-use crate::types::condition::{Condition, Field, Scalar};
-use crate::types::ids::{AgentId, ErasureNo, LedgerTime, Name, OptionId, Ordinal, ProposalNo, SeatName, SpaceId};
-use crate::types::image::LogoError;
-use crate::types::kinds::{Category, Method, PowerSource, Standing};
-use crate::types::number::{Ppb, Ratio};
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::refusals::{
+    CountingFault, DeletionFault, FormatFault, InvitationFault, MeetingFault, SignerFault, StandingFault, TierFault,
+    ZoneFault,
+};
+use crate::types::{
+    AgentId, AuthorizedGroup, Category, Colour, ColourError, Condition, ErasureNo, Field, LedgerTime, LogoError,
+    Method, Name, OptionId, Ordinal, PowerSource, Ppb, Principal, ProposalNo, Ratio, Scalar, SeatName, SpaceId,
+    Standing,
+};
 
 /// The reason of a refusal, or the variable part of its text. New variants are appended, and none are reordered.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

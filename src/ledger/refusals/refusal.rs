@@ -14,12 +14,9 @@ use aegis_crypto::{JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
 use crate::refusals::code::ProblemCode;
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::reason::{OtherKey, Reason};
-use crate::refusals::tier::TierFault;
-use crate::types::ids::{AgentId, LedgerTime, Name, Ordinal, ProposalNo, SeatName, TokenNo, VoteId};
-use crate::types::lifecycle::Status;
-use crate::types::tier::RequiredTier;
+use crate::refusals::reason::OtherKey;
+use crate::refusals::{MeetingFault, Reason, TierFault};
+use crate::types::{AgentId, LedgerTime, Name, Ordinal, ProposalNo, RequiredTier, SeatName, Status, TokenNo, VoteId};
 
 /// The reason why an agent may not vote on a proposal. New variants are appended, and none are reordered, since the
 /// encoding is replicated.

@@ -2,9 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::federation::FederationFault;
-use crate::types::ids::{AgentId, Name, ProposalNo};
-use crate::types::kinds::Category;
+use crate::refusals::FederationFault;
+use crate::types::{AgentId, Category, Name, ProposalNo};
 
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::Name;
-use crate::types::kinds::Category;
-use crate::types::number::Ratio;
-use crate::types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, WINDOW_PROPOSALS_MAX};
+use crate::types::{
+    Category, Name, Ratio, RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, WINDOW_PROPOSALS_MAX,
+};
 
 /// New variants are appended, since refusals are replicated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

@@ -8,11 +8,8 @@ use crate::count::{
     self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, SeatTotals, Stv, TieRule, TiedRunoff, Totals, Weight,
     Winners,
 };
-use crate::tables::record::{FrozenTerms, Tally};
-use crate::types::choice::{Choice, Marks, Ranking};
-use crate::types::counting::{Majority, NONE_OPTION};
-use crate::types::kinds::{Method, Outcome};
-use crate::types::level::Level;
+use crate::tables::{FrozenTerms, Tally};
+use crate::types::{Choice, Level, Majority, Marks, Method, NONE_OPTION, Outcome, Ranking};
 
 /// The field `count` of a full result.
 ///

@@ -42,16 +42,12 @@ use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
 use crate::count::{OptionNo, Weight};
-use crate::memory::poll::Poll;
-use crate::memory::state::voting::Voting;
-use crate::memory::support::{Support, SupportFigures};
-use crate::memory::tally::TallyRules;
-use crate::tables::record::{Departure, FrozenTerms, MeetingTerms, Tally};
-use crate::types::choice::{Alternative, Choice, Marks};
-use crate::types::ids::{Name, OptionId};
-use crate::types::kinds::Outcome;
-use crate::types::level::Level;
-use crate::types::tally_version::{SAFEGUARDED_TALLY_VERSIONS, released_tally_version, tally_version_with_departures};
+use crate::memory::{Poll, Support, SupportFigures, TallyRules, Voting};
+use crate::tables::{Departure, FrozenTerms, MeetingTerms, Tally};
+use crate::types::{
+    Alternative, Choice, Level, Marks, Name, OptionId, Outcome, SAFEGUARDED_TALLY_VERSIONS, released_tally_version,
+    tally_version_with_departures,
+};
 use method::{CountedOptions, MethodResult};
 
 /// The deepest nesting of a result.

@@ -7,10 +7,8 @@ use serde::{Deserialize, Deserializer};
 
 use super::FullResult;
 use crate::count::{Schulze, Winners};
-use crate::memory::support::SupportFigures;
-use crate::types::ids::OptionId;
-use crate::types::level::Level;
-use crate::types::tally_version::{SETTINGS_TALLY_VERSION, opening_tally_version};
+use crate::memory::SupportFigures;
+use crate::types::{Level, OptionId, SETTINGS_TALLY_VERSION, opening_tally_version};
 
 /// A number, which a full result contains as a string.
 #[derive(Clone, Copy)]

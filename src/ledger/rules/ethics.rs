@@ -12,12 +12,8 @@ use aegis_crypto::{JsonLimits, from_slice_strict};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::types::condition::{Condition, Field};
-use crate::types::ids::Name;
-use crate::types::kinds::ProposalType;
-use crate::types::level::Level;
+use crate::refusals::{Reason, Refusal};
+use crate::types::{Condition, Field, Level, Name, ProposalType};
 
 /// The maximum number of rules that a policy can have.
 const RULES_MAX: usize = 32;

@@ -3,11 +3,9 @@
 use aegis_crypto::canonicalize;
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::types::kinds::{EarlyClose, Method, PowerSource};
-use crate::types::number::Ratio;
+use crate::refusals::{Reason, Refusal};
+use crate::rules::Policy;
+use crate::types::{EarlyClose, Method, PowerSource, Ratio};
 
 /// The field of a proposal's content that has the rules.
 pub const MEETING_RULES_FIELD: &str = "meeting_rules";

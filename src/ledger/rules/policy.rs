@@ -8,13 +8,11 @@ use aegis_crypto::{Digest, Hasher, canonicalize};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize};
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
+use crate::refusals::{Reason, Refusal};
 use crate::rules::ethics::EthicalRule;
-use crate::types::ids::{AgentId, Name};
-use crate::types::kinds::{Category, EarlyClose, Method, PowerSource, TakesOptions, Tie};
-use crate::types::level::Level;
-use crate::types::number::{Ppb, Ratio, decimal};
+use crate::types::{
+    AgentId, Category, EarlyClose, Level, Method, Name, PowerSource, Ppb, Ratio, TakesOptions, Tie, decimal,
+};
 
 /// From this round on, the side with more power wins even if the threshold is missed.
 pub const FALLBACK_ROUND: u32 = 4;

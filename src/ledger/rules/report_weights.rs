@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::number::{Ppb, decimal};
+use crate::types::{Ppb, decimal};
 
 /// The field of a `configuration_change` that sets the weights.
 pub(crate) const REPORT_WEIGHTS_FIELD: &str = "report_weights";

@@ -2,10 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::rules::policy::Policy;
-use crate::types::counting::PresentRule;
-use crate::types::kinds::{Method, Tie};
-use crate::types::number::Ratio;
+use crate::rules::Policy;
+use crate::types::{Method, PresentRule, Ratio, Tie};
 
 /// The share that `for` needs, and the voting power of which it is a share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 //! it. One that is not backed gets no shortcut: it needs the *fair time*, it cannot win by a method that outweighs more
 //! opponents, and it waits for its appeal window. SECURITY.md states the promise that follows.
 
-use crate::rules::policy::Policy;
+use crate::rules::Policy;
 
 const DAY_MS: u64 = 86_400_000;
 

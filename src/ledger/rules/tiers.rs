@@ -5,17 +5,12 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::refusal::Refusal;
-use crate::refusals::standing::StandingFault;
-use crate::refusals::tier::TierFault;
+use crate::refusals::{Refusal, StandingFault, TierFault};
+use crate::rules::VOTING_PERIOD_MAX_S;
 use crate::rules::ethics::find;
-use crate::rules::policy::VOTING_PERIOD_MAX_S;
-use crate::types::condition::Field;
-use crate::types::ids::{LedgerTime, Name};
-use crate::types::kinds::Category;
-use crate::types::number::Ratio;
-use crate::types::principal::Principal;
-use crate::types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIERS_MAX, Tier};
+use crate::types::{
+    Category, Field, LedgerTime, Name, Principal, Ratio, RequiredTier, TIER_AMOUNT_MAX, TIERS_MAX, Tier,
+};
 
 /// The tiers for one field of the documents in a space.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,8 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::ProposalNo;
-use crate::types::number::Ppb;
+use crate::types::{Ppb, ProposalNo};
 
 /// A record has the answers to this many proposals at most.
 const ANSWERS_MAX: usize = 100;

@@ -11,19 +11,12 @@
 use aegis_crypto::claims::Step;
 use serde::{Deserialize, Serialize};
 
-use crate::decisions::proposals::check_ethics;
-use crate::documents::document::read_document_text;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ProposalRecord, key, record};
-use crate::tables::transaction::{CommandError, Transaction, outcome_of};
-use crate::types::ids::{LedgerTime, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::decisions::check_ethics;
+use crate::documents::{ProposalSettings, read_document_text};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{ArchiveError, CommandError, ProposalRecord, Transaction, key, outcome_of, record};
+use crate::types::{LedgerTime, Outcome, Principal, ProposalNo, Status};
 
 /// The pause between the attempts to open a secret vote for which no joint key is ready.
 const JOINT_KEY_PAUSE_MS: u64 = 5_000;

@@ -5,14 +5,11 @@ use aegis_crypto::Signatures;
 use aegis_crypto::secret::PartialDecryption;
 
 use super::tasks::joint_keys;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    CoreRecord, EncryptedSum, JointKeyRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord, Record,
+use crate::tables::{
+    Archive, ArchiveError, CoreRecord, EncryptedSum, Genesis, JointKeyRecord, KeyStage, PartialDecryptionsRecord,
+    ProposalRecord, Record, statement,
 };
-use crate::tables::statement;
-use crate::types::ids::ProposalNo;
-use crate::types::joint_key::{JointKeyMessage, JointKeyStep};
+use crate::types::{JointKeyMessage, JointKeyStep, ProposalNo};
 
 /// Returns true if the message is valid, and its joint key waits for it.
 pub(crate) fn awaits_message(

@@ -7,9 +7,8 @@ use aegis_crypto::secret::KeyRecord;
 use aegis_crypto::{Committee, Digest, Signatures};
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::{key, record};
-use crate::types::ids::ProposalNo;
-use crate::types::joint_key::{JointKeyId, SeatSignature};
+use crate::tables::{key, record};
+use crate::types::{JointKeyId, ProposalNo, SeatSignature};
 
 /// The joint key of a secret round, confirmed by a quorum of the committee.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,13 +6,10 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::Ciphertexts;
 
 use crate::count::{OptionNo, Weight};
-use crate::memory::support::Support;
-use crate::memory::tally::TallyRules;
+use crate::memory::{Support, TallyRules};
 use crate::results::{RoundResult, count_tally};
-use crate::tables::record::{FrozenTerms, Tally};
-use crate::types::choice::{Choice, Marks};
-use crate::types::kinds::Method;
-use crate::types::number::Ppb;
+use crate::tables::{FrozenTerms, Tally};
+use crate::types::{Choice, Marks, Method, Ppb};
 
 /// The sum of the last ballot of each voter, among the ballots with a certain root.
 #[derive(Clone, Debug)]

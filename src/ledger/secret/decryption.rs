@@ -3,19 +3,14 @@
 use aegis_crypto::secret::{Ciphertexts, KeyRecord, PartialDecryption};
 
 use super::counting::count_decrypted;
-use crate::authority::permission::forbidden;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{ClosingRecord, ProposalRecord, RoundRecord, Tally};
-use crate::tables::record::{EncryptedSum, PartialDecryptionsRecord};
-use crate::tables::statement;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{Ordinal, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::principal::Principal;
+use crate::authority::forbidden;
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    ArchiveError, ClosingRecord, CommandError, CommandResult, EncryptedSum, PartialDecryptionsRecord, ProposalRecord,
+    RoundRecord, Tally, Transaction, statement,
+};
+use crate::types::{Ordinal, Outcome, Principal, ProposalNo};
 
 impl ProposalRecord {
     /// Returns the certified closing that waits for the decryption of its ballots, if there is one.

@@ -6,11 +6,8 @@
 use aegis_crypto::PublicKey;
 use aegis_crypto::committee::SeatNo;
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{CommitteeRecord, JointKeyRecord, SeatRecord};
-use crate::types::level::Level;
+use crate::tables::{Archive, ArchiveError, CommitteeRecord, JointKeyRecord, SeatRecord, TrustRoot, epochs};
+use crate::types::Level;
 
 /// The keys that may act for the seats of one epoch.
 pub(crate) struct ActingKeys {

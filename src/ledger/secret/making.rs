@@ -11,13 +11,9 @@ use aegis_crypto::secret::{Complaint, Deal, KeyRecord, KeySetup, Verdict};
 use aegis_crypto::{Digest, Hasher, Signatures};
 
 use super::holders::ActingKeys;
-use crate::refusals::reason::Reason;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
-use crate::types::ids::LedgerTime;
-use crate::types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep};
-use crate::types::level::Level;
+use crate::refusals::Reason;
+use crate::tables::{Archive, ArchiveError, JointKeyRecord, KeyStage, PreviousShares, TrustRoot};
+use crate::types::{JointKeyId, JointKeyMessage, JointKeyStep, LedgerTime, Level};
 
 /// How long a step waits for the other seats, in milliseconds of ledger time.
 pub const KEY_STEP_MS: u64 = 10_000;

@@ -29,3 +29,11 @@ pub(crate) mod stock;
 pub(crate) mod supply;
 pub(crate) mod tasks;
 pub(crate) mod verified;
+
+pub(crate) use awaited::{awaits_decryption, awaits_message};
+pub(crate) use certificate::{KeyCertificate, KeyCertificateError};
+pub(crate) use counting::{SealedSum, count_decrypted};
+pub(crate) use holders::ActingKeys;
+pub(crate) use progress::waiting_secret_votes;
+pub(crate) use rules::check_secret_rules;
+pub(crate) use tasks::{DealtShares, joint_keys, shares_for_signing};

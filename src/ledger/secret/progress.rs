@@ -4,16 +4,11 @@ use aegis_crypto::committee::SeatNo;
 
 use super::certificate::KeyCertificate;
 use super::tasks::joint_keys;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    ClosingRecord, CoreRecord, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, ProposalRecord,
-    Record, RoundRecord, key,
+use crate::tables::{
+    Archive, ArchiveError, ClosingRecord, CoreRecord, Genesis, JointKeyRecord, KeyQueueRecord, KeyStage,
+    PartialDecryptionsRecord, ProposalRecord, Record, RoundRecord, Table, epochs, key,
 };
-use crate::tables::table::Table;
-use crate::types::ids::{LedgerTime, ProposalNo, SeatName};
-use crate::types::kinds::Outcome;
+use crate::types::{LedgerTime, Outcome, ProposalNo, SeatName};
 
 /// A secret vote that has no result yet.
 #[derive(Clone, Debug, PartialEq, Eq)]

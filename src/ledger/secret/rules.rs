@@ -1,22 +1,13 @@
 //! Which votes can be secret.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::decisions::proposals::OpeningRules;
-use crate::documents::document::Document;
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::rules::secret::KEY_SEATS_MIN;
-use crate::tables::duties::AfterRestore;
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::kinds::{Category, Method, PowerSource};
-use crate::types::level::Level;
-use crate::types::number::Ppb;
-use crate::types::principal::AuthorizedGroup;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::decisions::OpeningRules;
+use crate::documents::{AnswerVisibility, Document, ProposalSettings};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::rules::{KEY_SEATS_MIN, Policy};
+use crate::tables::{AfterRestore, CommandResult, Transaction};
+use crate::types::{AuthorizedGroup, Category, Level, Method, PowerSource, Ppb};
 
 /// The maximum number of options in a secret vote. An abstention needs another ciphertext.
 const OPTIONS_MAX: usize = aegis_crypto::secret::OPTIONS_MAX - 1;

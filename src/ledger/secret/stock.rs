@@ -4,15 +4,12 @@ use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{Ciphertexts, JointKey};
 
 use super::certificate::KeyCertificate;
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, WaitingRound};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{Ordinal, ProposalNo, SeatName};
-use crate::types::kinds::{Outcome, RoundCause};
-use crate::types::lifecycle::Status;
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{
+    ArchiveError, EncryptedSum, FrozenTerms, JointKeyRecord, KeyStage, ProposalRecord, Transaction, WaitingRound,
+};
+use crate::types::{Ordinal, Outcome, ProposalNo, RoundCause, SeatName, Status};
 
 impl Ledger {
     /// Returns the joint key that the next secret vote uses.

@@ -14,21 +14,14 @@
 use aegis_crypto::committee::SeatCount;
 
 use super::making::{KEY_STEP_MS, Progress};
-use crate::authority::permission::forbidden;
-use crate::memory::signers::FORMER_KEYS_MAX;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::secret::KEY_SEATS_MIN;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::FormerSigningKey;
-use crate::tables::record::{JointKeyRecord, KeyStage, PreviousShares};
-use crate::tables::transaction::{CommandResult, Transaction};
-use crate::types::ids::LedgerTime;
-use crate::types::ids::ProposalNo;
-use crate::types::joint_key::{JointKeyId, JointKeyMessage};
-use crate::types::principal::Principal;
+use crate::authority::forbidden;
+use crate::memory::{FORMER_KEYS_MAX, Ledger};
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::rules::KEY_SEATS_MIN;
+use crate::tables::{
+    ArchiveError, CommandResult, FormerSigningKey, JointKeyRecord, KeyStage, PreviousShares, Transaction,
+};
+use crate::types::{JointKeyId, JointKeyMessage, LedgerTime, Principal, ProposalNo};
 
 /// The number of joint keys that the ledger keeps ready.
 pub const KEYS_READY_MAX: usize = 2;

@@ -5,16 +5,13 @@ use aegis_crypto::secret::{Ciphertexts, Deal, JointKey, KeyRecord, KeySecret, Ke
 use aegis_crypto::{Digest, PublicKey};
 
 use super::verified::KeyVerifier;
-use crate::memory::state::Ledger;
-use crate::secret::counting::SealedSum;
-use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::epochs;
-use crate::tables::genesis::{Genesis, TrustRoot};
-use crate::tables::record::{CoreRecord, ProposalRecord, Record};
-use crate::tables::record::{JointKeyRecord, KeyStage, PartialDecryptionsRecord};
-use crate::tables::table::Table;
-use crate::types::ids::ProposalNo;
-use crate::types::joint_key::JointKeyId;
+use crate::memory::Ledger;
+use crate::secret::SealedSum;
+use crate::tables::{
+    Archive, ArchiveError, Change, CoreRecord, Genesis, JointKeyRecord, KeyStage, PartialDecryptionsRecord,
+    ProposalRecord, Record, Table, TrustRoot, epochs,
+};
+use crate::types::{JointKeyId, ProposalNo};
 
 /// What a seat should do next for a joint key.
 #[derive(Clone, Debug, PartialEq, Eq)]

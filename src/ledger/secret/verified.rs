@@ -11,18 +11,14 @@ use aegis_crypto::merkle::Frontier;
 use aegis_crypto::secret::{Ciphertexts, Deal, KeyRecord, KeySetup};
 use aegis_crypto::{Certificate, Committee, Digest, Signatures};
 
-use crate::documents::ballot::CheckedBallot;
-use crate::rules::secret::SECRET_BALLOTS_MIN;
-use crate::secret::counting::SealedSum;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{BallotRecord, CommitteeRecord, FrozenTerms, JointKeyRecord, ProposalRecord, Record, key};
-use crate::tables::statement::Statement;
-use crate::tables::table::Table;
-use crate::types::ids::{Ordinal, VoteId};
-use crate::types::joint_key::JointKeyStep;
-use crate::types::kinds::Outcome;
+use crate::documents::CheckedBallot;
+use crate::rules::SECRET_BALLOTS_MIN;
+use crate::secret::SealedSum;
+use crate::tables::{
+    Archive, ArchiveError, BallotRecord, CommitteeRecord, FrozenTerms, JointKeyRecord, ProposalRecord, Record,
+    Statement, Table, TrustRoot, epochs, key,
+};
+use crate::types::{JointKeyStep, Ordinal, Outcome, VoteId};
 
 /// Reads a joint key from tables that may be forged.
 pub(super) struct KeyVerifier<'a> {

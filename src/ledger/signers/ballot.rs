@@ -6,16 +6,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::format::{Decided, Format, Message, Start, Submission};
-use crate::documents::document::{Document, read_document};
-use crate::federation::question::{BodyBallot, BodyVote};
-use crate::memory::state::Ledger;
-use crate::refusals::federation::FederationFault;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::tables::record::{ProposalRecord, ThresholdSignature};
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::AgentId;
-use crate::types::principal::Principal;
+use crate::documents::{Document, read_document};
+use crate::federation::{BodyBallot, BodyVote};
+use crate::memory::Ledger;
+use crate::refusals::{FederationFault, Refusal, SignerFault};
+use crate::tables::{CommandError, ProposalRecord, ThresholdSignature, Transaction};
+use crate::types::{AgentId, Principal};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -5,15 +5,14 @@ use aegis_crypto::evm::Address;
 
 use super::contributions::signing_shares;
 use super::decided::refuse;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::signer::SignerFault;
-use crate::rules::secret::KEY_SEATS_MIN;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    CommitteeRecord, JointKeyRecord, ProposalRecord, Record, SafeOwners, SeatRecord, SignerRecord,
+use crate::documents::ProposalSettings;
+use crate::memory::Ledger;
+use crate::refusals::SignerFault;
+use crate::rules::KEY_SEATS_MIN;
+use crate::tables::{
+    Archive, ArchiveError, CommandError, CommitteeRecord, JointKeyRecord, ProposalRecord, Record, SafeOwners,
+    SeatRecord, SignerRecord,
 };
-use crate::tables::transaction::CommandError;
 
 impl SignerRecord {
     /// Returns the address that a seat has published for the signer.

@@ -9,25 +9,19 @@ use aegis_crypto::{Kid, SeatCount, Signatures};
 
 use super::decided::{Signable, present_signer, refuse, signer};
 use super::format::Message;
-use crate::authority::permission::forbidden;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::signer::SignerFault;
-use crate::secret::holders::ActingKeys;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{
-    InvalidShareRecord, JointKeyRecord, KeyStage, OpenSession, Record, SafeOwners, SignatureRecord, SignerRecord,
-    SigningProgress, SigningRecord, ThresholdSignature, key,
+use crate::authority::forbidden;
+use crate::memory::Ledger;
+use crate::refusals::{Receipt, SignerFault};
+use crate::secret::ActingKeys;
+use crate::tables::{
+    Archive, ArchiveError, CommandError, CommandResult, InvalidShareRecord, JointKeyRecord, KeyStage, OpenSession,
+    Record, SafeOwners, SignatureRecord, SignerRecord, SigningProgress, SigningRecord, ThresholdSignature, Transaction,
+    TrustRoot, epochs, key,
 };
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::event::EventKind;
-use crate::types::ids::LedgerTime;
-use crate::types::joint_key::{JointKeyId, SeatSignature};
-use crate::types::level::Level;
-use crate::types::principal::Principal;
-use crate::types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep};
+use crate::types::{
+    AddressClaim, EventKind, JointKeyId, LedgerTime, Level, Principal, SeatSignature, SignatureId, SigningMessage,
+    SigningStep,
+};
 
 /// Returns the shares with which the seats sign at present.
 pub(crate) fn signing_shares(archive: &dyn Archive) -> Result<Option<JointKeyRecord>, ArchiveError> {

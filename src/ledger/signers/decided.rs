@@ -10,20 +10,13 @@ use super::format::{Decided, Format, Message, Start};
 use super::jwt;
 use super::kind::SignatureRequest;
 use super::subject::{SignerSubject, signer_definition};
-use crate::documents::document::Document;
-use crate::documents::settings::NamedSigner;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, SignerRecord, ThresholdSignature, key,
+use crate::documents::{Document, NamedSigner};
+use crate::refusals::{Reason, Refusal, SignerFault};
+use crate::tables::{
+    Archive, ArchiveError, ClosingRecord, CommandError, FrozenTerms, ProposalRecord, Record, RoundRecord, SignerRecord,
+    Statement, Table, ThresholdSignature, Transaction, key, statement,
 };
-use crate::tables::statement::{self, Statement};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::{Name, Ordinal, ProposalNo, SpaceId};
-use crate::types::signing::SignatureId;
+use crate::types::{Name, Ordinal, ProposalNo, SignatureId, SpaceId};
 
 pub(crate) fn refuse(fault: SignerFault) -> CommandError {
     Refusal::violation("signer", Reason::from(fault)).into()

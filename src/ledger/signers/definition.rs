@@ -7,12 +7,9 @@ use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
 use super::kind::SignerKind;
-use crate::documents::document::{Document, ELECTORS_MAX, Electorate};
-use crate::documents::settings::ProposalSettings;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
-use crate::types::kinds::{Category, ProposalType};
+use crate::documents::{Document, ELECTORS_MAX, Electorate, ProposalSettings};
+use crate::refusals::{Refusal, SignerFault};
+use crate::types::{AgentId, Category, Name, ProposalNo, ProposalType, SpaceId};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

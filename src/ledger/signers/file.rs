@@ -6,10 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use super::format::{Decided, Format, Message, other_kind};
 use super::ssh::check_ssh_name;
-use crate::documents::document::Document;
-use crate::refusals::format::{FILE_NAME_LEN_MAX, FormatFault};
-use crate::refusals::refusal::Refusal;
-use crate::tables::record::ThresholdSignature;
+use crate::documents::Document;
+use crate::refusals::{FILE_NAME_LEN_MAX, FormatFault, Refusal};
+use crate::tables::ThresholdSignature;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -3,16 +3,11 @@
 use aegis_crypto::PublicKey;
 use aegis_crypto::evm::Address;
 
-use crate::documents::document::Document;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
+use crate::documents::Document;
+use crate::refusals::{Refusal, SignerFault};
 use crate::results::FullResult;
-use crate::tables::record::{FrozenTerms, SignerRecord, ThresholdSignature};
-use crate::tables::statement::Statement;
-use crate::types::ids::{LedgerTime, Name, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::level::Level;
-use crate::types::principal::Principal;
+use crate::tables::{FrozenTerms, SignerRecord, Statement, ThresholdSignature};
+use crate::types::{LedgerTime, Level, Name, Outcome, Principal, ProposalNo};
 
 /// The rules of one kind of signer. The pair of a signer's settings and a request implements them.
 pub(crate) trait Format {

@@ -11,14 +11,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::format::{Decided, Format, Message, check_lifetime, other_kind};
-use crate::documents::approvals::Approval;
-use crate::documents::document::Document;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::tables::record::ThresholdSignature;
-use crate::tables::statement::Statement;
-use crate::types::ids::LedgerTime;
+use crate::documents::{Approval, Document};
+use crate::refusals::{Reason, Refusal, SignerFault};
+use crate::tables::{Statement, ThresholdSignature};
+use crate::types::LedgerTime;
 
 /// The name of the built-in signer.
 pub const DECISIONS_SIGNER: &str = "decisions";

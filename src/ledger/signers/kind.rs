@@ -8,8 +8,7 @@ use super::format::Format;
 use super::jwt::{JwtRequest, JwtSettings};
 use super::safe::{SafeRequest, SafeSettings};
 use super::ssh::{SshRequest, SshSettings};
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
+use crate::refusals::{Refusal, SignerFault};
 
 /// The kind of a signer, with the limits that it sets for requests.
 #[derive(Clone, Debug, Serialize, Deserialize)]

@@ -11,8 +11,7 @@ use super::ballot::{BallotRequest, BallotSettings};
 use super::file::{FileRequest, FileSettings};
 use super::jwt::{JwtRequest, JwtSettings};
 use super::safe::{SafeSettings, Wallet};
-use crate::types::ids::{AgentId, Name};
-use crate::types::kinds::Category;
+use crate::types::{AgentId, Category, Name};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]

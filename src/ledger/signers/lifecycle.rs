@@ -10,23 +10,15 @@ use super::format::{Message, Start};
 use super::jwt::DECISIONS_SIGNER;
 use super::subject::SignerSubject;
 use super::submission::check_new_name;
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::signers::SignerEffect;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::signer::SignerFault;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{
-    ProposalRecord, SignatureRecord, SignerRecord, SignerUse, SigningProgress, SigningRecord, SigningSessions,
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::documents::ProposalSettings;
+use crate::memory::{Ledger, SignerEffect};
+use crate::refusals::{Receipt, SignerFault};
+use crate::tables::{
+    AfterRestore, ArchiveError, CommandError, CommandResult, ProposalRecord, SignatureRecord, SignerRecord, SignerUse,
+    SigningProgress, SigningRecord, SigningSessions, Transaction, outcome_of,
 };
-use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::ids::{Name, Ordinal, ProposalNo};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
-use crate::types::signing::SignatureId;
+use crate::types::{AuthorizedGroup, Level, Name, Ordinal, ProposalNo, SignatureId};
 
 /// The maximum number of unfinished signatures in a cluster.
 pub(crate) const SIGNINGS_MAX: usize = 1_000;

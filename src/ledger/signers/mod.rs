@@ -26,3 +26,11 @@ pub(crate) mod sessions;
 pub(crate) mod ssh;
 pub(crate) mod subject;
 pub(crate) mod submission;
+
+pub(crate) use contributions::{ContributionReader, signing_shares};
+pub(crate) use decided::{Signable, SignerDecision, refuse};
+pub(crate) use definition::{SignerDefinition, decisions_signer_id, signer_id};
+pub(crate) use format::Message;
+pub(crate) use lifecycle::signer_defined_by;
+pub(crate) use subject::SignerSubject;
+pub(crate) use submission::signers;

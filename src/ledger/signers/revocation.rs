@@ -5,22 +5,15 @@
 
 use super::decided::{SignerDecision, refuse, signer};
 use super::subject::signer_definition;
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::signer::SignerFault;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{ProposalRecord, SignerUse, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
-use crate::types::ids::ProposalNo;
-use crate::types::kinds::Role;
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
-use crate::types::signing::SignatureId;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::documents::ProposalSettings;
+use crate::memory::Ledger;
+use crate::refusals::{Receipt, SignerFault};
+use crate::tables::{
+    AfterRestore, Archive, ArchiveError, CommandError, CommandResult, ProposalRecord, SignerUse, Table, Transaction,
+    key, outcome_of,
+};
+use crate::types::{AuthorizedGroup, Level, Principal, ProposalNo, Role, SignatureId};
 
 input! {
     /// Revoke a request to a signer, so that it is never signed again

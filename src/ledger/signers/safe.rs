@@ -10,12 +10,10 @@ use aegis_crypto::{PublicKey, SeatCount};
 use serde::{Deserialize, Serialize};
 
 use super::format::{Decided, Format, Message, Start, Submission, other_kind};
-use crate::documents::document::Document;
-use crate::refusals::format::{CALL_DATA_LEN_MAX, FormatFault, SAFE_OWNERS_MAX};
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::tables::record::{SafeOwners, SignedOwnerChange, SignerRecord, ThresholdSignature};
-use crate::types::level::Level;
+use crate::documents::Document;
+use crate::refusals::{CALL_DATA_LEN_MAX, FormatFault, Refusal, SAFE_OWNERS_MAX, SignerFault};
+use crate::tables::{SafeOwners, SignedOwnerChange, SignerRecord, ThresholdSignature};
+use crate::types::Level;
 
 /// A Safe on one chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -245,9 +243,8 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::tables::record::Record as _;
-    use crate::types::ids::ProposalNo;
-    use crate::types::joint_key::SeatSignature;
+    use crate::tables::Record as _;
+    use crate::types::{ProposalNo, SeatSignature};
 
     fn address(number: u8) -> Address {
         format!("0x{number:040}").parse().unwrap()

@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::NonceCommitment;
 
-use crate::tables::record::{OpenSession, SigningSessions};
-use crate::types::ids::LedgerTime;
+use crate::tables::{OpenSession, SigningSessions};
+use crate::types::LedgerTime;
 
 /// The shortest time between two replacements of a seat's commitment, in milliseconds of ledger time.
 pub const REJOIN_MS: u64 = 10_000;

@@ -5,11 +5,9 @@ use aegis_crypto::ssh::{SshKey, UserCertificate};
 use serde::{Deserialize, Serialize};
 
 use super::format::{Decided, Format, Message, check_lifetime, other_kind};
-use crate::documents::document::Document;
-use crate::refusals::format::{FormatFault, LOGINS_MAX, SSH_NAME_LEN_MAX};
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::tables::record::ThresholdSignature;
+use crate::documents::Document;
+use crate::refusals::{FormatFault, LOGINS_MAX, Refusal, SSH_NAME_LEN_MAX, SignerFault};
+use crate::tables::ThresholdSignature;
 
 const LIFETIME_S_MAX: u32 = 366 * 86_400;
 /// A certificate begins this much before its decision is final, since a server's clock may be behind.

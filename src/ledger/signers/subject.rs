@@ -14,17 +14,11 @@ use super::ballot::BallotRequest;
 use super::definition::{Question, SignerDefinition, count};
 use super::kind::SignatureRequest;
 use super::level_six;
-use crate::documents::approvals::Approval;
-use crate::documents::document::{Document, read_document};
-use crate::documents::settings::{NamedSigner, ProposalSettings};
-use crate::federation::question::BodyVote;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::level::Level;
-use crate::types::number::Ratio;
-use crate::types::principal::Principal;
+use crate::documents::{Approval, Document, NamedSigner, ProposalSettings, read_document};
+use crate::federation::BodyVote;
+use crate::refusals::{Refusal, SignerFault};
+use crate::tables::{Archive, ArchiveError};
+use crate::types::{AgentId, Level, Principal, ProposalNo, Ratio};
 
 /// The subject of a proposal about a signer.
 #[derive(Clone, Debug, Serialize, Deserialize)]

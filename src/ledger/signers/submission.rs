@@ -6,26 +6,16 @@ use super::format::Submission;
 use super::jwt::DECISIONS_SIGNER;
 use super::kind::SignatureRequest;
 use super::subject::{SignerSubject, signer_definition};
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::document::Document;
-use crate::documents::settings::{NamedSigner, ProposalSettings};
-use crate::memory::signers::AdmittedForSigner;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::rules::secret::KEY_SEATS_MIN;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentSummary, Record, SignerRecord, SignerUse, SlotRecord, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Permission, Principal};
-use crate::types::signing::SignatureId;
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::documents::{Document, NamedSigner, ProposalSettings};
+use crate::memory::{AdmittedForSigner, Ledger};
+use crate::refusals::{Reason, Receipt, Refusal, SignerFault};
+use crate::rules::KEY_SEATS_MIN;
+use crate::tables::{
+    AfterRestore, AgentSummary, Archive, ArchiveError, CommandError, CommandResult, Record, SignerRecord, SignerUse,
+    SlotRecord, Table, Transaction, key,
+};
+use crate::types::{AgentId, AuthorizedGroup, Level, Name, Permission, Principal, ProposalNo, SignatureId, SpaceId};
 
 /// The maximum number of signers in a space.
 pub(crate) const SIGNERS_MAX: usize = 100;

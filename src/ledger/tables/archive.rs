@@ -6,8 +6,8 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::table::Table;
-use crate::types::codec::CodecError;
+use crate::tables::Table;
+use crate::types::CodecError;
 
 /// A write that the caller of the ledger must make.
 #[derive(Clone, Debug, PartialEq, Eq)]

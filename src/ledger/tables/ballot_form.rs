@@ -3,11 +3,8 @@
 use aegis_crypto::Digest;
 use aegis_crypto::secret::{BallotContext, ChoiceRule, JointKey};
 
-use crate::tables::record::FrozenTerms;
-use crate::tables::terms::Terms;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::kinds::Method;
+use crate::tables::{FrozenTerms, Terms};
+use crate::types::{AgentId, Choice, Method, ProposalNo};
 
 /// What a voter has to know to encrypt a ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -20,13 +20,12 @@ use aegis_crypto::{Committee, CommitteeError, JsonError, JsonLimits, Jwk, Public
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{CommitteeChange, CommitteeRecord, CoreRecord, Record, SeatRecord, UncertifiedRecord, key};
-use crate::tables::table::Table;
-use crate::types::ids::{Ordinal, SeatName};
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{
+    Archive, ArchiveError, CommitteeChange, CommitteeRecord, CoreRecord, Record, ScanOrder, SeatRecord, Table,
+    TrustRoot, UncertifiedRecord, key,
+};
+use crate::types::{Ordinal, SeatName};
 
 impl CommitteeRecord {
     /// Returns the committee in the form that verifies signatures.

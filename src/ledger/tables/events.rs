@@ -2,10 +2,10 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor, last_number};
-use crate::tables::record::{CoreRecord, EventRecord, Record as _, key};
-use crate::tables::table::Table;
-use crate::types::event::{Event, EventPosition};
+use crate::tables::{
+    Archive, ArchiveError, CoreRecord, EventRecord, Record as _, ScanOrder, Table, Visitor, key, last_number,
+};
+use crate::types::{Event, EventPosition};
 
 /// Returns the number and the position of the event with which the history begins.
 pub(crate) fn oldest_event(archive: &dyn Archive) -> Result<Option<(u64, EventPosition)>, ArchiveError> {

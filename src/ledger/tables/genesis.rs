@@ -7,9 +7,9 @@ use aegis_crypto::committee::SEATS_MAX;
 use aegis_crypto::{Committee, CommitteeError, Digest, JsonError, JsonLimits, Jwk, Kid, from_slice_strict};
 use serde::{Deserialize, Serialize};
 
-use crate::rules::policy::initial_policies_digest;
-use crate::tables::record::{CommitteeRecord, SeatRecord};
-use crate::types::ids::{IdError, Ordinal, SeatName};
+use crate::rules::initial_policies_digest;
+use crate::tables::{CommitteeRecord, SeatRecord};
+use crate::types::{IdError, Ordinal, SeatName};
 
 /// The parsed genesis document.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

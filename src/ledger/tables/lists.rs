@@ -3,11 +3,8 @@
 //!
 //! At level 1 a list is one record of any length. It has the same key as the first part at later levels.
 
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{Answered, AnswersRecord, Elector, ElectorateRecord, Record, key};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::ProposalNo;
-use crate::types::level::Level;
+use crate::tables::{Answered, AnswersRecord, ArchiveError, Elector, ElectorateRecord, Record, Transaction, key};
+use crate::types::{Level, ProposalNo};
 
 /// The number of items in a part. The last part can have fewer.
 pub(crate) const PART_LEN: usize = 1_000;

@@ -14,3 +14,29 @@ pub(crate) mod table;
 pub(crate) mod terms;
 pub(crate) mod transaction;
 pub(crate) mod tree;
+
+pub(crate) use archive::{Archive, ArchiveError, Change, ScanOrder, Visitor, last_number};
+pub(crate) use duties::{AfterRestore, Answers};
+pub(crate) use epochs::Epoch;
+pub(crate) use events::{EventReader, as_u64, first_event_number, oldest_event};
+pub(crate) use genesis::{Genesis, TrustRoot};
+pub(crate) use lists::PART_LEN;
+pub(crate) use record::{
+    AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord, Appellant,
+    AuthorSignature, BallotRecord, BallotRetentionRecord, BallotRule, Chore, ClosedVoting, ClosingRecord,
+    CommitteeChange, CommitteeRecord, CoreRecord, DeletedBallots, Departure, DepartureCause, DepartureRecord, Effect,
+    Elector, ElectorIndex, ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord, FormerSigningKey,
+    FoundingRecord, FrozenTerms, GivenKeyBallots, INCLUSION_GRACE_MS, IgnoredDelegations, InvalidShareRecord,
+    JointKeyRecord, Justification, KeyQueueRecord, KeyStage, LastCall, MeetingTerms, NoPower, OmissionsRecord,
+    OmittedBallot, OpenSession, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record,
+    RecordedExport, Report, RequestRecord, RetiredKeyRecord, RoundRecord, SafeOwners, Safeguards, SeatRecord,
+    SettingRecord, SignatureRecord, SignedOwnerChange, SignerRecord, SignerUse, SignersStateRecord, SigningProgress,
+    SigningRecord, SigningSessions, SlotRecord, SpaceDeletion, Stake, SuspiciousPattern, Tally, ThresholdSignature,
+    TimedKey, TokenGrant, TokenHolder, TokenRecord, UncertifiedRecord, WaitingRound, key, record,
+};
+pub(crate) use space_index::{INDEXED, IndexProgress, IndexedRange, index_key};
+pub(crate) use statement::{Statement, VotingTerms, evidence_digest, objections_digest, text};
+pub(crate) use table::Table;
+pub(crate) use terms::Terms;
+pub(crate) use transaction::{ChangedArchive, CommandError, CommandResult, Transaction, outcome_of};
+pub(crate) use tree::{StoredTree, provable};

@@ -27,12 +27,9 @@ use aegis_crypto::Digest;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::answer::Answer;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
-use crate::tables::table::Table;
-use crate::types::audit::AuditEntry;
-use crate::types::codec;
-use crate::types::principal::Principal;
+use crate::refusals::Answer;
+use crate::tables::{Archive, ArchiveError, Change, ScanOrder, Table};
+use crate::types::{AuditEntry, Principal, codec};
 
 pub use agent::{AgentKey, AgentRecord, OrderSeqRecord, Report, RetiredKeyRecord, Stake, TimedKey};
 pub use answers::{Answered, AnswersRecord};

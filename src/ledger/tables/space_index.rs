@@ -8,10 +8,8 @@ use std::ops::ControlFlow;
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
-use crate::tables::record::{Record, key, record};
-use crate::tables::table::Table;
-use crate::types::ids::SpaceId;
+use crate::tables::{Archive, ArchiveError, Record, ScanOrder, Table, Visitor, key, record};
+use crate::types::SpaceId;
 
 /// The tables that are read as lists, in the order of their ids. Once a level is released, its list cannot change.
 pub(crate) const INDEXED: [Table; 14] = [

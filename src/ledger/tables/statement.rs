@@ -52,14 +52,11 @@ use aegis_crypto::{Digest, Hasher, JsonError, JsonLimits, SeatNo, from_slice_str
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs::{self, Epoch};
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{ClosingRecord, CoreRecord, EvidenceRecord, ProposalRecord, Record, SeatRecord, key};
-use crate::tables::table::Table;
-use crate::types::audit::AuditEntry;
-use crate::types::ids::{AgentId, LedgerTime, LogIndex, Ordinal, ProposalNo};
-use crate::types::kinds::Outcome;
+use crate::tables::{
+    Archive, ArchiveError, ClosingRecord, CoreRecord, Epoch, EvidenceRecord, ProposalRecord, Record, SeatRecord, Table,
+    TrustRoot, epochs, key,
+};
+use crate::types::{AgentId, AuditEntry, LedgerTime, LogIndex, Ordinal, Outcome, ProposalNo};
 
 /// The statement about a closing. The module's documentation describes the fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -372,7 +369,7 @@ pub(crate) mod decimal {
     use aegis_crypto::json::{self, OwnText};
     use serde::{Deserialize, Deserializer, Serializer};
 
-    use crate::types::ids::{LedgerTime, LogIndex, Ordinal};
+    use crate::types::{LedgerTime, LogIndex, Ordinal};
 
     /// An integer, or a newtype of one.
     pub(crate) trait EncodedInteger: Copy {

@@ -1,7 +1,8 @@
 //! The list of tables. Each row states the table's [duties](crate::duties).
 
-use crate::tables::duties::{Answers, LaterRows, Person, Texts};
-use crate::types::level::Level;
+use crate::tables::Answers;
+use crate::tables::duties::{LaterRows, Person, Texts};
+use crate::types::Level;
 
 macro_rules! tables {
     ($(

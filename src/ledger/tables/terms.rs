@@ -7,7 +7,7 @@ use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::FrozenTerms;
+use crate::tables::FrozenTerms;
 
 /// The terms of a vote. Unknown fields are ignored, since later versions may add some.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

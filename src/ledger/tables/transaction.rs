@@ -3,13 +3,11 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use crate::refusals::answer::Receipt;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Visitor};
-use crate::tables::record::{DeletedBallots, Departure, DepartureRecord, Record, key};
-use crate::tables::table::Table;
-use crate::types::event::Event;
-use crate::types::ids::{LedgerTime, LogIndex, ProposalNo, SpaceId};
+use crate::refusals::{Receipt, Refusal};
+use crate::tables::{
+    Archive, ArchiveError, Change, DeletedBallots, Departure, DepartureRecord, Record, ScanOrder, Table, Visitor, key,
+};
+use crate::types::{Event, LedgerTime, LogIndex, ProposalNo, SpaceId};
 
 /// The transaction in which a log entry is applied. It reads the archive, and collects changes and events.
 pub(crate) struct Transaction<'a> {

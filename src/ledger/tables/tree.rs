@@ -10,11 +10,8 @@ use std::ops::ControlFlow;
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::{self, Frontier, ProveError, SubtreeHashes};
 
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::audit::AuditEntry;
+use crate::tables::{Archive, ArchiveError, Change, Record, ScanOrder, Table, Transaction, key};
+use crate::types::AuditEntry;
 
 /// Each stored subtree combines 2 to the power of `HEIGHT` stored subtrees of the level below.
 const HEIGHT: u8 = 8;

@@ -7,24 +7,16 @@ use std::ops::ControlFlow;
 
 use aegis_crypto::{Digest, Hasher};
 
-use crate::decisions::after::{EffectivenessRecord, RulingRecord};
-use crate::documents::document::Document;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{
-    ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject,
+use crate::decisions::{EffectivenessRecord, RulingRecord};
+use crate::documents::Document;
+use crate::memory::{ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState, ErasureSubject, Ledger};
+use crate::signers::signer_defined_by;
+use crate::tables::{
+    Answered, AnswersRecord, AppealRecord, Archive, ArchiveError, BallotRecord, Change, Justification, ProposalRecord,
+    Record as _, RoundRecord, ScanOrder, Table, Transaction, key, outcome_of,
 };
-use crate::signers::lifecycle::signer_defined_by;
-use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder};
-use crate::tables::record::{
-    Answered, AnswersRecord, AppealRecord, BallotRecord, Justification, ProposalRecord, Record as _, RoundRecord, key,
-};
-use crate::tables::table::Table;
-use crate::tables::transaction::{Transaction, outcome_of};
 use crate::texts::overrides::{erase_override, erase_override_event, has_override_to_erase};
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, AgentNo, ErasureNo, LedgerTime, ProposalNo, VoteId};
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::types::{AgentId, AgentNo, ErasureNo, EventKind, LedgerTime, Principal, ProposalNo, Status, VoteId};
 
 /// How many rows a log entry checks for texts to erase.
 const ROWS_PER_ENTRY: usize = 64;

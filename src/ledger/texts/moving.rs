@@ -6,13 +6,9 @@
 
 use std::ops::ControlFlow;
 
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::MovedReasons;
-use crate::tables::archive::{ArchiveError, Change, ScanOrder};
-use crate::tables::record::{BallotRecord, Record};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::texts::erasing::rows_after;
+use crate::memory::{Ledger, MovedReasons};
+use crate::tables::{ArchiveError, BallotRecord, Change, Record, ScanOrder, Table, Transaction};
+use crate::texts::rows_after;
 
 /// How many ballots a log entry checks, and how many old rows it deletes.
 const ROWS_PER_ENTRY: usize = 256;

@@ -3,25 +3,15 @@
 //! An order takes effect after seven days. Until then everybody in the space can see it, and its owners can suspend it,
 //! for example because of a dispute. Only texts are erased: ids, votes, signatures and the audit log stay.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
-use crate::refusals::answer::Receipt;
-use crate::refusals::deletion::DeletionFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::key;
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::texts::erasing::rows_after;
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, ProposalNo, SpaceId};
-use crate::types::kinds::{ErasureGround, Role};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::{ErasureRecord, ErasureState, ErasureSubject, Ledger};
+use crate::refusals::{DeletionFault, Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, ArchiveError, CommandError, CommandResult, Table, Transaction, key};
+use crate::texts::rows_after;
+use crate::types::{
+    AgentId, AuthorizedGroup, ErasureGround, ErasureNo, EventKind, LedgerTime, Level, LogIndex, Principal, ProposalNo,
+    Role, SpaceId,
+};
 
 /// How long an order waits before it takes effect, in seconds.
 pub const ERASURE_DELAY_S: u64 = 7 * 86_400;

@@ -3,13 +3,10 @@
 //! The reason is in the override's event, in its record, and in the signed statement. Who overrode which rule, and when,
 //! stays.
 
-use crate::approvals::overrides::OverrideRecord;
-use crate::memory::state::erasures::{ERASED, ErasureRecord, ErasureSubject};
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::EventRecord;
-use crate::tables::transaction::Transaction;
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::approvals::OverrideRecord;
+use crate::memory::{ERASED, ErasureRecord, ErasureSubject};
+use crate::tables::{ArchiveError, EventRecord, Transaction};
+use crate::types::{AgentId, EventKind, LedgerTime};
 
 impl ErasureRecord {
     /// Returns true if the order is about all texts of an agent, and not about one proposal.

@@ -5,12 +5,9 @@
 
 use std::cmp::Reverse;
 
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject};
-use crate::tables::archive::{Archive, ArchiveError, Change};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{ErasureNo, LedgerTime, LogIndex, Ordinal};
-use crate::types::level::Level;
+use crate::memory::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, Ledger};
+use crate::tables::{Archive, ArchiveError, Change, Transaction};
+use crate::types::{ErasureNo, LedgerTime, Level, LogIndex, Ordinal};
 
 impl ErasureRecord {
     /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.

@@ -1,23 +1,16 @@
 //! Rules that erase the texts of a space's proposals some time after the decision.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::memory::state::Ledger;
-use crate::memory::state::erasures::{ErasureSubject, RetentionRecord};
-use crate::people::spaces::unknown;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{ClosedVoting, ClosingRecord, ProposalRecord};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::texts::erasing::is_document_erased;
-use crate::texts::orders::ERASURE_DELAY_S;
-use crate::types::ids::{DEFAULT_SPACE, LedgerTime, Name, Ordinal, SpaceId};
-use crate::types::kinds::{Category, ErasureGround, Role};
-use crate::types::level::Level;
-use crate::types::principal::{AuthorizedGroup, Principal};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::memory::{ErasureSubject, Ledger, RetentionRecord};
+use crate::people::unknown;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{
+    AfterRestore, ArchiveError, ClosedVoting, ClosingRecord, CommandError, CommandResult, ProposalRecord, Transaction,
+};
+use crate::texts::{ERASURE_DELAY_S, is_document_erased};
+use crate::types::{
+    AuthorizedGroup, Category, DEFAULT_SPACE, ErasureGround, LedgerTime, Level, Name, Ordinal, Principal, Role, SpaceId,
+};
 
 const DAY_S: u64 = 86_400;
 /// The shortest time for which a rule keeps texts, in days. Until then the order to erase them is visible.

@@ -5,11 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::key;
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{Name, SpaceId};
+use crate::tables::{Archive, ArchiveError, Table, Transaction, key};
+use crate::types::{Name, SpaceId};
 
 /// The discriminant is part of the stored format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,26 +6,17 @@ mod windows;
 
 use serde::{Deserialize, Serialize};
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, Seconds, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::document::Document;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::tier::{TierDemand, TierFault};
-use crate::rules::tiers::TierSet;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::{ProposalRecord, Record, key, record};
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
-use crate::types::condition::Field;
-use crate::types::ids::{Name, SpaceId};
-use crate::types::kinds::{Category, ProposalType};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
-use crate::types::tier::{RequiredTier, TIER_SETS_MAX, Tier};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, Seconds, input};
+use crate::documents::{Document, ProposalSettings};
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal, TierDemand, TierFault};
+use crate::rules::TierSet;
+use crate::tables::{
+    AfterRestore, Archive, ArchiveError, CommandError, CommandResult, ProposalRecord, Record, Transaction, key, record,
+};
+use crate::types::{
+    AuthorizedGroup, Category, Field, Level, Name, ProposalType, RequiredTier, SpaceId, TIER_SETS_MAX, Tier,
+};
 use demands::{Demand, is_demanded};
 use windows::Window;
 

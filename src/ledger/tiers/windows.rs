@@ -5,15 +5,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::rules::tiers::TierSet;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ProposalRecord, UncertifiedRecord, key, record};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{LedgerTime, ProposalNo, SpaceId};
-use crate::types::kinds::{Outcome, ProposalType};
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
-use crate::types::tier::WINDOW_PROPOSALS_MAX;
+use crate::rules::TierSet;
+use crate::tables::{Archive, ArchiveError, ProposalRecord, Transaction, UncertifiedRecord, key, record};
+use crate::types::{LedgerTime, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status, WINDOW_PROPOSALS_MAX};
 
 /// The proposals of one author that counted in a window when the last one opened, with their amounts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

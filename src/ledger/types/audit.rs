@@ -4,7 +4,7 @@
 use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::{LedgerTime, LogIndex};
+use crate::types::{LedgerTime, LogIndex};
 
 /// An entry of the audit log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use aegis_words::words;
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::types::ids::OptionId;
+use crate::types::OptionId;
 
 /// The maximum number of options that a proposal can have.
 pub const OPTIONS_MAX: usize = 64;

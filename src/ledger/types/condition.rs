@@ -7,7 +7,7 @@ use aegis_crypto::{canonicalize, json};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
 
-use crate::types::level::Level;
+use crate::types::Level;
 
 /// The longest path to a field of the document, in bytes.
 const FIELD_BYTES_MAX: usize = 200;

@@ -8,7 +8,7 @@ use aegis_words::words;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use crate::types::number::Ratio;
+use crate::types::Ratio;
 
 words! {
     /// What a tie for the last seat means.

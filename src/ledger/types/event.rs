@@ -6,12 +6,10 @@ use std::str::FromStr;
 use aegis_crypto::{Digest, Kid};
 use serde::{Deserialize, Serialize};
 
-use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Name, ProposalNo, VoteId};
-use crate::types::kinds::{EvidenceKind, Outcome};
-use crate::types::lifecycle::Status;
-use crate::types::number::Ppb;
-use crate::types::principal::Principal;
+use crate::types::{
+    AgentId, ErasureNo, EvidenceKind, LedgerTime, LogIndex, Marks, Name, Outcome, Ppb, Principal, ProposalNo, Status,
+    VoteId,
+};
 
 /// The position of an event. One log entry can produce several events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

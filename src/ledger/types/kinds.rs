@@ -7,10 +7,7 @@ use aegis_crypto::json;
 use aegis_words::words;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::types::choice::Choice;
-use crate::types::ids::Name;
-use crate::types::lifecycle::Status;
-use crate::types::number::Ratio;
+use crate::types::{Choice, Name, Ratio, Status};
 
 words! {
     /// A voting method: how ballots are counted. The order of the variants is part of the stored formats.

@@ -5,8 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::{AgentId, IdError};
-use crate::types::kinds::Role;
+use crate::types::{AgentId, IdError, Role};
 
 const SYSTEM: &str = "system";
 const ADMINISTRATOR: &str = "administrator";

@@ -6,9 +6,7 @@ use aegis_crypto::secret::{NonceCommitment, SignatureShare};
 use aegis_crypto::{Digest, Hasher, Jwk, PublicKey, SecretKey};
 use serde::{Deserialize, Serialize};
 
-use crate::types::codec;
-use crate::types::ids::{LogIndex, Name, ProposalNo, SpaceId};
-use crate::types::joint_key::{JointKeyId, SeatSignature};
+use crate::types::{JointKeyId, LogIndex, Name, ProposalNo, SeatSignature, SpaceId, codec};
 
 /// Identifies a signature. A proposal can have one by the signer that it names, and one by the built-in signer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -1,7 +1,6 @@
 //! The versions of the counting rules. A vote keeps the one with which it has opened.
 
-use crate::types::counting::{CountingSettings, LaterCounting, Majority};
-use crate::types::level::Level;
+use crate::types::{CountingSettings, LaterCounting, Level, Majority};
 
 /// The version of the counting rules for secret votes.
 pub const SECRET_TALLY_VERSION: u32 = 3;

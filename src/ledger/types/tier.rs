@@ -4,9 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::Name;
-use crate::types::kinds::Category;
-use crate::types::number::Ratio;
+use crate::types::{Category, Name, Ratio};
 
 /// The maximum number of sets of tiers in a space.
 pub const TIER_SETS_MAX: usize = 16;

@@ -1,22 +1,13 @@
 //! A space can require that requests follow a [rule](crate::ApprovalRuleRecord), and that they are signed. By
 //! default, a requester can name any approvers, and needs only a token.
 
-use crate::authority::operation::{Caller, Operation, OperationSpec, input};
-use crate::authority::permission::PermissionSubject;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::state::Ledger;
-use crate::refusals::answer::Receipt;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::duties::AfterRestore;
-use crate::tables::record::key;
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, CommandResult, Transaction};
+use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
+use crate::documents::ProposalSettings;
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Receipt, Refusal};
+use crate::tables::{AfterRestore, Archive, ArchiveError, CommandError, CommandResult, Table, Transaction, key};
 use crate::tiers::demands::Demand;
-use crate::types::ids::{Name, SpaceId};
-use crate::types::level::Level;
-use crate::types::principal::AuthorizedGroup;
+use crate::types::{AuthorizedGroup, Level, Name, SpaceId};
 
 input! {
     /// Accept only approvals that follow a rule

@@ -19,7 +19,7 @@ use num_integer::Integer as _;
 
 use super::{Approvals, Fraction, Funded, FundedOptions};
 use crate::count::{OptionNo, OptionSet, Weight};
-use crate::types::number::Ppb;
+use crate::types::Ppb;
 
 pub(super) fn count(costs: &[u64], budget: u64, approvals: &Approvals) -> FundedOptions {
     let mut purses = Purses::new(budget, approvals);

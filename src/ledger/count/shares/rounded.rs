@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use super::{Approvals, Fraction, Funded, FundedOptions};
 use crate::count::{OptionNo, OptionSet, Weight};
-use crate::types::number::Ppb;
+use crate::types::Ppb;
 
 const ONE_PPB: u128 = Ppb::ONE.0 as u128;
 

@@ -1,11 +1,10 @@
 //! Checks the counting settings of a proposal against its document and its policy.
 
 use super::OpeningRules;
-use crate::documents::document::Document;
-use crate::documents::settings::ProposalSettings;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::types::level::Level;
+use crate::documents::{Document, ProposalSettings};
+use crate::refusals::Refusal;
+use crate::rules::Policy;
+use crate::types::Level;
 
 impl ProposalSettings {
     /// Fails if a counting setting is impossible, and otherwise returns the rules of the vote with these settings. It

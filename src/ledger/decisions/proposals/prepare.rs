@@ -3,24 +3,16 @@
 use aegis_crypto::Digest;
 
 use super::{OpeningTerms, check_ethics, voting_ends};
-use crate::approvals::rules::required::check_required_rule;
-use crate::documents::document::{Deadline, Document};
-use crate::documents::settings::ProposalSettings;
+use crate::approvals::check_required_rule;
+use crate::documents::{Deadline, Document, ProposalSettings};
 use crate::meetings::AdmittedItem;
-use crate::memory::signers::AdmittedForSigner;
-use crate::memory::state::Ledger;
-use crate::memory::state::spaces::SpaceRecord;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::tables::record::ProposalRecord;
-use crate::tables::transaction::{CommandError, Transaction};
+use crate::memory::{AdmittedForSigner, Ledger, SpaceRecord};
+use crate::refusals::{Reason, Refusal};
+use crate::rules::Policy;
+use crate::tables::{CommandError, ProposalRecord, Transaction};
 use crate::tiers::ChangedWindows;
 use crate::tiers::demands::{Demand, is_demanded};
-use crate::types::ids::ProposalNo;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::types::{Level, Principal, ProposalNo, Status};
 
 /// A proposal that has passed all checks.
 pub(crate) struct PreparedProposal {

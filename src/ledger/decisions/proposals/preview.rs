@@ -1,12 +1,10 @@
 //! Runs the checks of an opening that need no tables, so that a form can refuse a proposal before its author signs.
 
 use super::{OpeningRules, check_ethics, round_ends};
-use crate::documents::document::Document;
-use crate::documents::settings::ProposalSettings;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::Policy;
-use crate::types::ids::LedgerTime;
-use crate::types::level::Level;
+use crate::documents::{Document, ProposalSettings};
+use crate::refusals::Refusal;
+use crate::rules::Policy;
+use crate::types::{LedgerTime, Level};
 
 impl Document {
     /// Fails if the policy would not let voting open at `opens_at`. `text` is the text of this document.

@@ -1,13 +1,9 @@
 //! Checks the settings of a new proposal against its document, its policy and the present time.
 
-use crate::documents::document::{Deadline, Document};
-use crate::documents::repeats::{INTERVAL_MAX, REPEATS_MAX, Repeats};
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::zone::ZoneFault;
-use crate::rules::policy::Policy;
-use crate::types::ids::LedgerTime;
+use crate::documents::{AnswerVisibility, Deadline, Document, INTERVAL_MAX, ProposalSettings, REPEATS_MAX, Repeats};
+use crate::refusals::{Reason, Refusal, ZoneFault};
+use crate::rules::Policy;
+use crate::types::LedgerTime;
 
 /// The longest time until a scheduled opening, in seconds: one year.
 const OPENS_WITHIN_S: u64 = 366 * 86_400;

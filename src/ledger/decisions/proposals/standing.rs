@@ -1,14 +1,10 @@
 //! Checks the settings `absent` and `hold_s` against the document and the policy.
 
 use super::OpeningRules;
-use crate::documents::document::{Deadline, Document};
-use crate::documents::settings::{AnswerVisibility, ProposalSettings};
-use crate::refusals::refusal::Refusal;
-use crate::refusals::standing::StandingFault;
-use crate::rules::policy::Policy;
-use crate::rules::tiers::check_absent_share;
-use crate::types::ids::LedgerTime;
-use crate::types::kinds::{EarlyClose, Method};
+use crate::documents::{AnswerVisibility, Deadline, Document, ProposalSettings};
+use crate::refusals::{Refusal, StandingFault};
+use crate::rules::{Policy, check_absent_share};
+use crate::types::{EarlyClose, LedgerTime, Method};
 
 const ABSENT: &str = "metadata.aegis.absent";
 const HOLD: &str = "metadata.aegis.hold_s";

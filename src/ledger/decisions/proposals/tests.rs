@@ -8,20 +8,16 @@ use aegis_crypto::merkle::Frontier;
 use aegis_crypto::{SecretKey, Signatures};
 
 use super::*;
-use crate::entry::command::{Command, Entry};
+use crate::entry::{Command, Entry};
+use crate::memory::Policies;
 use crate::memory::state::agenda::Agenda;
 use crate::memory::state::agents::Agents;
 use crate::memory::state::conduct::Conduct;
 use crate::memory::state::delegations::Delegations;
-use crate::memory::state::policies::Policies;
 use crate::memory::state::spaces::Spaces;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
-use crate::tables::genesis::TrustRoot;
-use crate::tables::record::{AgentRecord, CoreRecord, Record};
-use crate::types::ids::{AgentNo, LogIndex, Ordinal};
-use crate::types::kinds::Standing;
+use crate::tables::{AgentRecord, Archive, ArchiveError, CoreRecord, Record, ScanOrder, TrustRoot, Visitor};
 use crate::types::level::ELECTORATE_IN_ONE_RECORD_MAX as ELECTORATE_MAX;
-use crate::types::number::Ppb;
+use crate::types::{AgentNo, LogIndex, Ordinal, Ppb, Standing};
 
 /// An archive with the tables that the life cycle of a proposal uses.
 #[derive(Default)]

@@ -7,15 +7,12 @@
 use serde_json::value::to_raw_value;
 
 use super::OpeningRules;
-use crate::documents::document::Document;
-use crate::memory::state::Ledger;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::policy::FALLBACK_ROUND;
-use crate::rules::policy::Policy;
-use crate::tables::record::ElectorateRecord;
-use crate::types::kinds::{Category, Method, PowerSource};
-use crate::types::level::Level;
+use crate::documents::Document;
+use crate::memory::Ledger;
+use crate::refusals::{Reason, Refusal};
+use crate::rules::{FALLBACK_ROUND, Policy};
+use crate::tables::ElectorateRecord;
+use crate::types::{Category, Level, Method, PowerSource};
 
 /// The last round in which `for` must reach the threshold.
 const THRESHOLD_ROUNDS_MAX: u32 = FALLBACK_ROUND - 1;

@@ -10,13 +10,10 @@ use aegis_crypto::Digest;
 use serde::de::DeserializeOwned;
 
 use super::to_usize;
-use crate::tables::archive::{Archive as _, ArchiveError, Change};
-use crate::tables::record::{Elector, ElectorIndex, NoPower, key, record};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::codec;
-use crate::types::ids::{AgentId, AgentNo, ProposalNo, SpaceId};
-use crate::types::number::Ppb;
+use crate::tables::{
+    Archive as _, ArchiveError, Change, Elector, ElectorIndex, NoPower, Table, Transaction, key, record,
+};
+use crate::types::{AgentId, AgentNo, Ppb, ProposalNo, SpaceId, codec};
 
 /// The least number of electors in a part, except the last. It limits the number of parts, whatever ids people choose.
 pub(super) const PART_LEN_MIN: usize = 128;
@@ -232,8 +229,8 @@ fn columns_of(part: &[Elector]) -> [Vec<u8>; 3] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tables::archive::{Archive, ScanOrder, Visitor};
-    use crate::types::level::Level;
+    use crate::tables::{Archive, ScanOrder, Visitor};
+    use crate::types::Level;
 
     struct NoRows;
 

@@ -7,11 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Ledger;
 use super::voting::Voting;
-use crate::tables::record::{INCLUSION_GRACE_MS, ProposalRecord, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentNo, LedgerTime, ProposalNo, SpaceId};
-use crate::types::kinds::Method;
+use crate::tables::{INCLUSION_GRACE_MS, ProposalRecord, Table, Transaction, key};
+use crate::types::{AgentNo, LedgerTime, Method, ProposalNo, SpaceId};
 
 /// A proposal that can still change automatically.
 #[derive(Debug, PartialEq, Eq)]

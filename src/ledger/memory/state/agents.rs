@@ -5,10 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_crypto::{Digest, PublicKey};
 
 use super::voting::half;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentRecord, AgentSummary, Record, RetiredKeyRecord};
-use crate::types::ids::{AgentId, AgentNo, LogIndex};
-use crate::types::level::Level;
+use crate::tables::{AgentRecord, AgentSummary, Archive, ArchiveError, Record, RetiredKeyRecord};
+use crate::types::{AgentId, AgentNo, Level, LogIndex};
 
 /// All agents ever registered, except deleted guests. No key ever belongs to two agents.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -4,12 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, Record, key, record};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{LedgerTime, Name, SpaceId};
-use crate::types::principal::Principal;
+use crate::tables::{AgentSummary, Archive, ArchiveError, Record, Table, Transaction, key, record};
+use crate::types::{LedgerTime, Name, Principal, SpaceId};
 
 /// A version of a rule for approvals.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,10 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRetentionRecord, Record as _, key};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{LedgerTime, SpaceId};
+use crate::tables::{Archive, ArchiveError, BallotRetentionRecord, Record as _, Transaction, key};
+use crate::types::{LedgerTime, SpaceId};
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct BallotRules {

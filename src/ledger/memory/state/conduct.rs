@@ -15,14 +15,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::rules::track_record::TrackRecord;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key, record};
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Choice;
-use crate::types::codec;
-use crate::types::ids::{AgentNo, LedgerTime, ProposalNo};
-use crate::types::number::Ppb;
+use crate::rules::TrackRecord;
+use crate::tables::{Archive, ArchiveError, Record, Transaction, key, record};
+use crate::types::{AgentNo, Choice, LedgerTime, Ppb, ProposalNo, codec};
 
 /// The penalty for a round with penalising evidence.
 const PENALTY: Ppb = Ppb(150_000_000);

@@ -3,8 +3,8 @@
 use aegis_crypto::Kid;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::{key, record};
-use crate::types::ids::{AgentId, AgentNo, LedgerTime, ProposalNo};
+use crate::tables::{key, record};
+use crate::types::{AgentId, AgentNo, LedgerTime, ProposalNo};
 
 /// The deciders, and lists that may replace them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

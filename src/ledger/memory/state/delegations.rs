@@ -5,16 +5,10 @@ use std::iter;
 
 use serde::{Deserialize, Serialize};
 
-use crate::memory::poll::HOPS_MAX;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key, record};
-use crate::tables::transaction::Transaction;
-use crate::types::codec;
-use crate::types::ids::{AgentId, AgentNo, LedgerTime};
-use crate::types::kinds::{Category, DelegationScope, ProposalType};
-use crate::types::level::Level;
+use crate::memory::HOPS_MAX;
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{Archive, ArchiveError, Record, Transaction, key, record};
+use crate::types::{AgentId, AgentNo, Category, DelegationScope, LedgerTime, Level, ProposalType, codec};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DelegationRecord {

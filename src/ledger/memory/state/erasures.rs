@@ -6,12 +6,10 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::ballot_rules::BallotRules;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, SpaceDeletion, key, record};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Ordinal, ProposalNo, SpaceId};
-use crate::types::kinds::{Category, ErasureGround};
-use crate::types::principal::Principal;
+use crate::tables::{Archive, ArchiveError, Record, SpaceDeletion, Transaction, key, record};
+use crate::types::{
+    AgentId, Category, ErasureGround, ErasureNo, LedgerTime, LogIndex, Ordinal, Principal, ProposalNo, SpaceId,
+};
 
 /// The placeholder for an erased text.
 pub const ERASED: &str = "(erased)";

@@ -4,13 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::memory::state::spaces::SpaceRecord;
-use crate::rules::policy::Policy;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key, record};
-use crate::types::ids::{LedgerTime, Name, ProposalNo};
-use crate::types::kinds::Category;
-use crate::types::level::Level;
+use crate::memory::SpaceRecord;
+use crate::rules::Policy;
+use crate::tables::{Archive, ArchiveError, Record, key, record};
+use crate::types::{Category, LedgerTime, Level, Name, ProposalNo};
 
 /// A version of a policy, and its origin.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

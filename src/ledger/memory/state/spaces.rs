@@ -4,12 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key, record};
-use crate::tables::transaction::Transaction;
-use crate::types::codec;
-use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SpaceId};
-use crate::types::kinds::Category;
+use crate::tables::{Archive, ArchiveError, Record, Transaction, key, record};
+use crate::types::{AgentId, Category, LedgerTime, Name, ProposalNo, SpaceId, codec};
 
 /// The limits of a space. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,16 +5,13 @@ use std::collections::BTreeMap;
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::Frontier;
 
-use crate::memory::poll::{OwnBallot, Poll};
+use crate::memory::Poll;
+use crate::memory::poll::OwnBallot;
 use crate::memory::voting_rights::VotingRights;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
-use crate::tables::record::{ElectorIndex, ElectorateRecord, EvidenceRecord, FrozenTerms};
-use crate::types::choice::Marks;
-use crate::types::ids::AgentNo;
-use crate::types::number::Ppb;
-use crate::types::tally_version::tally_version_with_departures;
+use crate::refusals::{Reason, Refusal};
+use crate::rules::SECRET_REPLACEMENTS_MAX;
+use crate::tables::{ElectorIndex, ElectorateRecord, EvidenceRecord, FrozenTerms};
+use crate::types::{AgentNo, Marks, Ppb, tally_version_with_departures};
 
 /// A vote in progress.
 #[derive(Debug, PartialEq, Eq)]

@@ -7,15 +7,12 @@ use std::ops::ControlFlow;
 use aegis_crypto::claims::AgentType;
 
 use super::record::{InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation};
-use crate::memory::state::Ledger;
-use crate::memory::state::approval_rules::ApprovalRuleRecord;
-use crate::refusals::invitation::InvitationFault;
-use crate::tables::archive::{ArchiveError, ScanOrder};
-use crate::tables::record::{AgentSummary, ProposalRecord, Record as _, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::kinds::Role;
+use crate::memory::{ApprovalRuleRecord, Ledger};
+use crate::refusals::InvitationFault;
+use crate::tables::{
+    AgentSummary, ArchiveError, CommandError, ProposalRecord, Record as _, ScanOrder, Table, Transaction, key,
+};
+use crate::types::{AgentId, LedgerTime, ProposalNo, Role};
 
 /// How long only the operator can give an agent a key after it has refused one, or has lost special rights. Otherwise an
 /// owner could ask again until the agent is away, or take its rights for two days.

@@ -3,9 +3,8 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::record::{key, record};
-use crate::types::ids::{AgentId, LedgerTime, SpaceId};
-use crate::types::kinds::Role;
+use crate::tables::{key, record};
+use crate::types::{AgentId, LedgerTime, Role, SpaceId};
 
 /// The most invitations of one agent that are kept although they were not used.
 const UNUSED_MAX: usize = 16;

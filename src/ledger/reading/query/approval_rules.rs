@@ -4,19 +4,12 @@ use std::cell::RefCell;
 
 use super::rows::Rows;
 use super::{KeyedPage, newest_committee, space_of_agent};
-use crate::approvals::overrides::OverrideRecord;
-use crate::approvals::rules::check_enough;
-use crate::indexing::owner::RowOwner;
-use crate::memory::state::approval_rules::ApprovalRuleRecord;
-use crate::memory::state::spaces::SpaceRecord;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentRecord, AgentSummary, Record, key};
-use crate::tables::table::Table;
-use crate::types::event::EventKind;
-use crate::types::ids::{AgentId, Name, SpaceId};
+use crate::approvals::{OverrideRecord, check_enough};
+use crate::indexing::RowOwner;
+use crate::memory::{ApprovalRuleRecord, SpaceRecord};
+use crate::refusals::{Reason, Refusal};
+use crate::tables::{AgentRecord, AgentSummary, Archive, ArchiveError, Genesis, Record, Table, key};
+use crate::types::{AgentId, EventKind, Name, SpaceId};
 
 /// Lists the rules in force with their keys, sorted by space and name. The list begins after the key `after`.
 pub fn approval_rules(

@@ -5,19 +5,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::{agent, ballots, certificate, core, document, proposal, reason};
-use crate::approvals::approvers::{Lapse, RuleGroups};
-use crate::documents::approvals::Approval;
-use crate::documents::document::{Document, Electorate};
-use crate::documents::settings::{NamedRule, ProposalSettings};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, DeletedBallots, ProposalRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, VoteId};
-use crate::types::kinds::ProposalType;
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::principal::Principal;
+use crate::approvals::{Lapse, RuleGroups};
+use crate::documents::{Approval, Document, Electorate, NamedRule, ProposalSettings};
+use crate::tables::{AgentSummary, Archive, ArchiveError, DeletedBallots, ProposalRecord, Transaction};
+use crate::types::{AgentId, Choice, LedgerTime, Level, Name, Principal, ProposalNo, ProposalType, Status, VoteId};
 
 /// The number of ballots that are read at once.
 const ITEMS_PER_READ: usize = 1_000;

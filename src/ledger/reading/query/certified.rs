@@ -5,16 +5,12 @@ use std::ops::ControlFlow;
 use aegis_crypto::Digest;
 
 use super::rows::{Page, Rows};
-use crate::decisions::after::RulingRecord;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::epochs::{self, Epoch};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    CommitteeRecord, OmissionsRecord, OmittedBallot, ProposalRecord, Record, UncertifiedRecord, key,
+use crate::decisions::RulingRecord;
+use crate::tables::{
+    Archive, ArchiveError, CommitteeRecord, Epoch, Genesis, OmissionsRecord, OmittedBallot, ProposalRecord, Record,
+    ScanOrder, Statement, Table, UncertifiedRecord, epochs, key, statement,
 };
-use crate::tables::statement::{self, Statement};
-use crate::tables::table::Table;
-use crate::types::ids::{Ordinal, ProposalNo};
+use crate::types::{Ordinal, ProposalNo};
 
 /// Returns the committee of an epoch. Returns `None` if the epoch has not begun.
 pub fn committee(

@@ -4,18 +4,14 @@ use std::collections::BTreeSet;
 
 use super::history::{counted, each_ballot};
 use super::{closing, counted_departures, electorate, round};
-use crate::documents::document::read_document;
-use crate::memory::poll::Poll;
+use crate::documents::read_document;
+use crate::memory::Poll;
 use crate::results::{chosen_options, count_poll};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    BallotRecord, Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, ProposalRecord,
+use crate::tables::{
+    Archive, ArchiveError, BallotRecord, Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, ProposalRecord,
+    Transaction,
 };
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, OptionId};
-use crate::types::kinds::{Method, Outcome};
-use crate::types::number::{Ppb, Ratio};
+use crate::types::{AgentId, Marks, Method, OptionId, Outcome, Ppb, Ratio};
 
 /// The last round of a vote whose ballots have decided it.
 pub struct ClosedVote {

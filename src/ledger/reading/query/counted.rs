@@ -4,8 +4,8 @@ use aegis_crypto::Digest;
 use aegis_crypto::merkle::{Frontier, SubtreeHashes, inclusion_proof};
 
 use super::{ballots, closing, round};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::types::ids::{Ordinal, ProposalNo, VoteId};
+use crate::tables::{Archive, ArchiveError};
+use crate::types::{Ordinal, ProposalNo, VoteId};
 
 /// The number of ballots that are read at once.
 const PAGE: usize = 10_000;

@@ -4,12 +4,9 @@ use aegis_crypto::Kid;
 
 use super::rows::Rows;
 use super::{ROWS_SCANNED_MAX, agent, core, space_of_agent};
-use crate::memory::state::deciders::DecidersRecord;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, Record};
-use crate::tables::space_index;
-use crate::tables::table::Table;
-use crate::types::ids::{AgentId, AgentNo, LedgerTime};
+use crate::memory::DecidersRecord;
+use crate::tables::{AgentSummary, Archive, ArchiveError, Record, Table, space_index};
+use crate::types::{AgentId, AgentNo, LedgerTime};
 
 /// Returns the cluster's deciders, and the lists that may replace them.
 pub fn deciders(archive: &dyn Archive) -> Result<DecidersRecord, ArchiveError> {

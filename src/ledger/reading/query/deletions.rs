@@ -1,11 +1,10 @@
 //! Deleted ballots, and the orders to delete spaces.
 
 use super::erasure;
-use crate::memory::state::erasures::ErasureRecord;
+use crate::memory::ErasureRecord;
 use crate::reading::visible::ReadAccess;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRetentionRecord, DeletedBallots, Record as _, SpaceDeletion};
-use crate::types::ids::{ErasureNo, ProposalNo, SpaceId};
+use crate::tables::{Archive, ArchiveError, BallotRetentionRecord, DeletedBallots, Record as _, SpaceDeletion};
+use crate::types::{ErasureNo, ProposalNo, SpaceId};
 
 /// Returns `None` unless the ballots of a decision were deleted.
 pub fn deleted_ballots(archive: &dyn Archive, no: ProposalNo) -> Result<Option<DeletedBallots>, ArchiveError> {

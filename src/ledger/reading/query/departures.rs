@@ -1,11 +1,11 @@
 //! Electors who have lost the right to vote, and delegations that do not count.
 
 use crate::results::FullResult;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ClosingRecord, Departure, DepartureRecord, IgnoredDelegations, Record as _, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, Ordinal, ProposalNo};
+use crate::tables::{
+    Archive, ArchiveError, ClosingRecord, Departure, DepartureRecord, IgnoredDelegations, Record as _, Table,
+    Transaction, key,
+};
+use crate::types::{AgentId, Ordinal, ProposalNo};
 
 /// Returns the departures in a round, sorted by id.
 pub fn departures(archive: &dyn Archive, no: ProposalNo, round: u32) -> Result<Vec<DepartureRecord>, ArchiveError> {

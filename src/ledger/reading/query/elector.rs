@@ -2,19 +2,14 @@
 
 use super::rows::{Page, Rows};
 use super::{ProposalView, agent, last_number, newest_committee, with_tally};
-use crate::decisions::eligibility::check_standing;
-use crate::decisions::eligibility::ineligibility_of;
-use crate::memory::poll::HOPS_MAX;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    AgentRecord, AgentSummary, Elector, ElectorIndex, ElectorateRecord, ProposalRecord, Record, key,
+use crate::decisions::{check_standing, ineligibility_of};
+use crate::memory::HOPS_MAX;
+use crate::refusals::Refusal;
+use crate::tables::{
+    AgentRecord, AgentSummary, Archive, ArchiveError, Elector, ElectorIndex, ElectorateRecord, Genesis, ProposalRecord,
+    Record, Table, Transaction, key,
 };
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, ProposalNo, VoteId};
-use crate::types::lifecycle::Status;
+use crate::types::{AgentId, ProposalNo, Status, VoteId};
 
 /// An elector, and the delegate who votes for it unless it votes itself.
 pub type ElectorWithDelegate = (Elector, Option<AgentId>);

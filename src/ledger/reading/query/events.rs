@@ -2,12 +2,10 @@
 
 use super::{ROWS_SCANNED_MAX, core};
 use crate::reading::visible::ReadAccess;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::events::{EventReader, as_u64, first_event_number, oldest_event};
-use crate::tables::record::key;
-use crate::tables::space_index::IndexedRange;
-use crate::tables::table::Table;
-use crate::types::event::{Event, EventPosition};
+use crate::tables::{
+    Archive, ArchiveError, EventReader, IndexedRange, ScanOrder, Table, as_u64, first_event_number, key, oldest_event,
+};
+use crate::types::{Event, EventPosition};
 
 /// A page of events.
 #[derive(Clone, Debug, PartialEq, Eq)]

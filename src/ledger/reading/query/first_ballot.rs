@@ -2,17 +2,12 @@
 
 use super::elector::{elector, has_voted};
 use super::{agent, core};
-use crate::approvals::approvers::RuleGroups;
-use crate::authority::signed::check_times;
-use crate::decisions::eligibility::can_vote_with;
-use crate::documents::ballot::CheckedBallot;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentSummary, ProposalRecord, Record as _};
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Marks;
-use crate::types::ids::LedgerTime;
-use crate::types::lifecycle::Status;
+use crate::approvals::RuleGroups;
+use crate::authority::check_times;
+use crate::decisions::can_vote_with;
+use crate::documents::CheckedBallot;
+use crate::tables::{AgentSummary, Archive, ArchiveError, Genesis, ProposalRecord, Record as _, Transaction};
+use crate::types::{LedgerTime, Marks, Status};
 
 /// Returns true if a ballot fits an open round in which its voter may vote and has not voted. The caller verifies the
 /// signature.

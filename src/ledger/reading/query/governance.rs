@@ -3,13 +3,9 @@
 use super::agent;
 use super::rows::{Page, Rows};
 use crate::detection::{DetectionCounts, JudgementRecord};
-use crate::memory::state::delegations::DelegationRecord;
-use crate::memory::state::policies::Policies;
-use crate::tables::record::AuthorSignature;
-use crate::tables::record::SettingRecord;
-use crate::tables::record::{AppealRecord, ProposalRecord, Record, key};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, LedgerTime, Name};
+use crate::memory::{DelegationRecord, Policies};
+use crate::tables::{AppealRecord, AuthorSignature, ProposalRecord, Record, SettingRecord, Transaction, key};
+use crate::types::{AgentId, LedgerTime, Name};
 use crate::{Archive, ArchiveError, EffectivenessRecord, ProposalNo, Table};
 
 pub fn policies(archive: &dyn Archive) -> Result<Policies, ArchiveError> {

@@ -4,12 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{agents, ballots, closing, closings, conduct, core, deleted_ballots, electorate, round, rounds};
 use crate::analysis::{ClusterTotals, ElectorVote, Ending, Health, History, RollCall, Side};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord};
-use crate::types::ids::{AgentId, ProposalNo};
-use crate::types::kinds::Category;
-use crate::types::kinds::Outcome;
-use crate::types::numbers::position_in_round;
+use crate::tables::{
+    Archive, ArchiveError, BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord,
+};
+use crate::types::{AgentId, Category, Outcome, ProposalNo, position_in_round};
 
 /// Once a history has this many ballots, no further proposal is read.
 pub const HISTORY_BALLOTS_MAX: u64 = 1_000_000;

@@ -1,11 +1,9 @@
 //! Queries on invitations.
 
 use super::rows::{Page, Rows};
-use crate::people::invitations::record::InvitationsRecord;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record as _, key};
-use crate::tables::table::Table;
-use crate::types::ids::AgentId;
+use crate::people::InvitationsRecord;
+use crate::tables::{Archive, ArchiveError, Record as _, Table, key};
+use crate::types::AgentId;
 
 /// Returns the invitations of an agent, or `None` if none was recorded.
 pub fn invitations_of(archive: &dyn Archive, id: &AgentId) -> Result<Option<InvitationsRecord>, ArchiveError> {

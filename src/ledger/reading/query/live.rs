@@ -6,13 +6,13 @@ use aegis_crypto::Digest;
 use aegis_locks::Mutex;
 
 use super::{ROWS_SCANNED_MAX, ballots, closing, electorate};
-use crate::decisions::hidden::HiddenRounds;
-use crate::memory::poll::Poll;
+use crate::decisions::HiddenRounds;
+use crate::memory::Poll;
 use crate::results::{FullResult, count_poll};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record};
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, ProposalNo};
+use crate::tables::{
+    Archive, ArchiveError, BallotRecord, Departure, ElectorIndex, FrozenTerms, ProposalRecord, Record, Transaction,
+};
+use crate::types::{AgentId, ProposalNo};
 
 /// The maximum number of rounds in the cache. The least recently used one is removed first.
 const CACHED_MAX: usize = 16;

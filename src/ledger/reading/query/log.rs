@@ -5,10 +5,8 @@ use std::ops::ControlFlow;
 use aegis_crypto::Digest;
 
 use super::rows::{Page, Rows};
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::{Record, key};
-use crate::tables::table::Table;
-use crate::types::audit::{AuditEntry, ChainError, ChainVerifier};
+use crate::tables::{Archive, ArchiveError, Record, ScanOrder, Table, key};
+use crate::types::{AuditEntry, ChainError, ChainVerifier};
 
 /// Lists audit entries from number `from` on.
 pub fn audit(archive: &dyn Archive, from: u64, limit: usize) -> Result<Page<AuditEntry, u64>, ArchiveError> {

@@ -4,12 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{ProposalView, core};
 use crate::meetings::{AgendaItem, Business, MeetingRecord};
-use crate::refusals::meeting::MeetingFault;
-use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::transaction::{CommandError, Transaction, outcome_of};
-use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
+use crate::refusals::{MeetingFault, Reason, Refusal};
+use crate::tables::{Archive, ArchiveError, CommandError, Transaction, outcome_of};
+use crate::types::{LedgerTime, Ordinal, ProposalNo};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

@@ -3,12 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::rows::Rows;
-use crate::memory::state::spaces::space_of_agent;
-use crate::people::invitations::record::{InvitationPurpose, InvitationsRecord};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentRecord, AgentSummary, Record, key};
-use crate::types::ids::{AgentId, SpaceId};
-use crate::types::kinds::Role;
+use crate::memory::space_of_agent;
+use crate::people::{InvitationPurpose, InvitationsRecord};
+use crate::tables::{AgentRecord, AgentSummary, Archive, ArchiveError, Record, key};
+use crate::types::{AgentId, Role, SpaceId};
 
 const PAGE: usize = 1_000;
 

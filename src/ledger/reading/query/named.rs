@@ -5,8 +5,8 @@ use serde_json::Value;
 
 use super::rows::Page;
 use super::{ProposalFilter, ProposalView, document, proposal_records, with_tally};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::types::ids::{LedgerTime, ProposalNo};
+use crate::tables::{Archive, ArchiveError};
+use crate::types::{LedgerTime, ProposalNo};
 
 /// The most documents that are read for one page.
 const SEARCHED_MAX: usize = 1_000;

@@ -15,11 +15,8 @@ use aegis_crypto::{Digest, Hasher};
 
 use super::{HISTORY_BALLOTS_MAX, closings, core, deleted_ballots, electorate};
 use crate::analysis::{Ending, History, Panel, PanelCriteria, SidesTaken};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Answered, AnswersRecord};
-use crate::tables::transaction::Transaction;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentId, AgentNo, ProposalNo};
+use crate::tables::{Answered, AnswersRecord, Archive, ArchiveError, Transaction};
+use crate::types::{AgentId, AgentNo, Choice, ProposalNo};
 
 /// Once the answers of about this many ballots are read, no further decision is read.
 const BALLOTS_MAX: u64 = 20_000_000;

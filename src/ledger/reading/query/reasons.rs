@@ -2,11 +2,8 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::key;
-use crate::tables::table::Table;
-use crate::types::ids::{ProposalNo, VoteId};
-use crate::types::salted::without_salt;
+use crate::tables::{Archive, ArchiveError, ScanOrder, Table, key};
+use crate::types::{ProposalNo, VoteId, without_salt};
 
 /// Calls `visit` with the reasons for votes on a proposal, in the order of the ballots, until it returns `Break`. Begins
 /// after the ballot with the number `after`. Reasons from before level 4 are included once they have been moved.

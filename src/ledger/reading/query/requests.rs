@@ -1,10 +1,9 @@
 //! Answers to requests with an idempotency key.
 
-use crate::entry::command::Entry;
-use crate::refusals::answer::Answer;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, RequestRecord};
-use crate::types::audit::AuditEntry;
+use crate::entry::Entry;
+use crate::refusals::Answer;
+use crate::tables::{Archive, ArchiveError, Record, RequestRecord};
+use crate::types::AuditEntry;
 
 use super::core;
 

@@ -2,9 +2,7 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::key;
-use crate::tables::table::Table;
+use crate::tables::{Archive, ArchiveError, ScanOrder, Table, key};
 
 /// The maximum number of rows that a page reads once it has found an item.
 pub const ROWS_SCANNED_MAX: usize = 10_000;

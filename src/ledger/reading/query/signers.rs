@@ -3,24 +3,15 @@
 use aegis_crypto::committee::SeatNo;
 
 use super::approval_rules::each_member;
-use crate::documents::document::ELECTORS_MAX;
-use crate::documents::settings::ProposalSettings;
-use crate::memory::signers::Signers;
-use crate::secret::certificate::KeyCertificate;
-use crate::secret::tasks::joint_keys;
-use crate::signers::contributions::signing_shares;
-use crate::signers::decided::Signable;
-use crate::signers::definition::SignerDefinition;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    AgentSummary, InvalidShareRecord, ProposalRecord, Record, SeatRecord, SignatureRecord, SignerRecord, SignerUse,
-    SignersStateRecord, SigningProgress, SigningRecord,
+use crate::documents::{ELECTORS_MAX, ProposalSettings};
+use crate::memory::Signers;
+use crate::secret::{KeyCertificate, joint_keys};
+use crate::signers::{Signable, SignerDefinition, signing_shares};
+use crate::tables::{
+    AgentSummary, Archive, ArchiveError, Genesis, InvalidShareRecord, ProposalRecord, Record, SeatRecord,
+    SignatureRecord, SignerRecord, SignerUse, SignersStateRecord, SigningProgress, SigningRecord, epochs, outcome_of,
 };
-use crate::tables::transaction::outcome_of;
-use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SeatName, SpaceId};
-use crate::types::signing::SignatureId;
+use crate::types::{AgentId, LedgerTime, Name, ProposalNo, SeatName, SignatureId, SpaceId};
 
 pub fn allows_signers(archive: &dyn Archive) -> Result<bool, ArchiveError> {
     Ok(Signers::read_settings(archive)?.is_allowed())

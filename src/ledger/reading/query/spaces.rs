@@ -6,12 +6,9 @@ use aegis_locks::Mutex;
 
 use super::core;
 use super::rows::{Page, Rows};
-use crate::memory::load::open_proposals;
-use crate::memory::state::spaces::{EntrySpace, ProposalSpace, SpaceRecord};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ProposalRecord, Record, key};
-use crate::tables::table::Table;
-use crate::types::ids::{Name, SpaceId};
+use crate::memory::{EntrySpace, ProposalSpace, SpaceRecord, open_proposals};
+use crate::tables::{Archive, ArchiveError, ProposalRecord, Record, Table, key};
+use crate::types::{Name, SpaceId};
 
 /// Lists all spaces except `default`, sorted by id. The list begins after `after`.
 pub fn spaces(

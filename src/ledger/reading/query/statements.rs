@@ -1,13 +1,9 @@
 //! The statements of a meeting that validators hold until the ledger has them, so that a leader cannot drop any.
 
-use crate::authority::signed::STATEMENT_BYTES_MAX;
-use crate::entry::acts::Act;
-use crate::entry::command::Command;
-use crate::entry::orders::{CheckedOrder, OrderAuthor, Ordered};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentRecord, CoreRecord, OrderSeqRecord, Record};
-use crate::types::ids::{AgentId, LedgerTime};
+use crate::authority::STATEMENT_BYTES_MAX;
+use crate::entry::{Act, CheckedOrder, Command, OrderAuthor, Ordered};
+use crate::tables::{AgentRecord, Archive, ArchiveError, CoreRecord, Genesis, OrderSeqRecord, Record};
+use crate::types::{AgentId, LedgerTime};
 
 /// The time by which the leader's clock can be behind a validator's.
 const CLOCK_MARGIN_MS: u64 = 30_000;

@@ -2,12 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use crate::indexing::owner::RowKey;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::record::key;
-use crate::tables::space_index::{self, INDEXED, IndexedRange};
-use crate::tables::table::Table;
-use crate::types::ids::SpaceId;
+use crate::indexing::RowKey;
+use crate::tables::{Archive, ArchiveError, INDEXED, IndexedRange, ScanOrder, Table, key, space_index};
+use crate::types::SpaceId;
 
 /// Adds up the keys and values of a space's rows before compression, without the audit log. It reads all of them.
 /// Returns `None` while the cluster has no index by space.

@@ -3,8 +3,7 @@
 use aegis_crypto::{Digest, merkle};
 
 use super::core;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::tree::{StoredTree, provable};
+use crate::tables::{Archive, ArchiveError, StoredTree, provable};
 
 /// Returns the root of the transparency tree over the first `size` audit entries. Returns `None` if there are fewer
 /// entries.

@@ -3,11 +3,8 @@
 use aegis_crypto::{CertificateError, JsonError};
 
 use super::Reason;
-use crate::refusals::format::FormatFault;
-use crate::refusals::signer::SignerFault;
-use crate::refusals::standing::StandingFault;
-use crate::refusals::tier::TierFault;
-use crate::types::number::Ppb;
+use crate::refusals::{FormatFault, SignerFault, StandingFault, TierFault};
+use crate::types::Ppb;
 
 impl Reason {
     /// A number that is not between 0 and 1.

@@ -1,8 +1,6 @@
 //! The parts of the texts of reasons that depend on a value. As in those texts, level 1 needs the same words as before.
 
-use crate::types::condition::Condition;
-use crate::types::ids::{Name, OptionId, SeatName, SpaceId};
-use crate::types::kinds::Method;
+use crate::types::{Condition, Method, Name, OptionId, SeatName, SpaceId};
 
 pub(super) fn own_space(own: Option<&SpaceId>) -> String {
     match own {

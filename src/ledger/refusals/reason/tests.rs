@@ -14,10 +14,9 @@ use self::first_reasons::reasons;
 use self::newer_reasons::newer_reasons;
 use self::refusals::{refusals, released};
 use super::*;
-use crate::refusals::answer::Answer;
-use crate::refusals::refusal::{Refusal, Refused};
-use crate::types::ids::LogIndex;
-use crate::types::level::Level;
+use crate::refusals::refusal::Refused;
+use crate::refusals::{Answer, Refusal};
+use crate::types::{Level, LogIndex};
 
 const NO: ProposalNo = ProposalNo(7);
 const AT: LedgerTime = LedgerTime(0);

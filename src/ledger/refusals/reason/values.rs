@@ -3,7 +3,7 @@
 use aegis_crypto::Kid;
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::ProposalNo;
+use crate::types::ProposalNo;
 
 /// A property of a space that can have a limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]

@@ -10,11 +10,8 @@ use serde::de::Deserializer;
 use serde::{Deserialize, Serialize};
 
 use super::{Record, key, record};
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::types::codec;
-use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name};
-use crate::types::kinds::{Role, Standing};
-use crate::types::number::Ppb;
+use crate::tables::{Archive, ArchiveError, ScanOrder};
+use crate::types::{AgentId, AgentNo, LedgerTime, Name, Ppb, Role, Standing, codec};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AgentRecord {

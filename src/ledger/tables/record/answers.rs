@@ -3,9 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::tables::record::Record;
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentNo, ProposalNo};
+use crate::tables::Record;
+use crate::types::{AgentNo, Choice, ProposalNo};
 
 /// Approximate size of an answer without a justification, in bytes.
 const ANSWER_BYTES: usize = 16;

@@ -3,8 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
-use crate::types::principal::Principal;
+use crate::types::{AgentId, LedgerTime, Principal, ProposalNo};
 
 /// The appeals of electors against a decision.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

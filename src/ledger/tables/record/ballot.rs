@@ -4,11 +4,7 @@ use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::types::choice::Marks;
-use crate::types::ids::{AgentId, LedgerTime, LogIndex, ProposalNo, VoteId};
-use crate::types::kinds::EvidenceKind;
-use crate::types::number::Ppb;
-use crate::types::numbers::position_in_round;
+use crate::types::{AgentId, EvidenceKind, LedgerTime, LogIndex, Marks, Ppb, ProposalNo, VoteId, position_in_round};
 
 /// An accepted ballot.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

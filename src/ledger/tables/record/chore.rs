@@ -3,9 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::types::choice::Choice;
-use crate::types::ids::{AgentNo, ProposalNo};
-use crate::types::kinds::EvidenceKind;
+use crate::types::{AgentNo, Choice, EvidenceKind, ProposalNo};
 
 /// A suspicious pattern that only a comparison of many ballots shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

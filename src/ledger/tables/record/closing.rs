@@ -5,11 +5,8 @@ use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally};
-use crate::types::codec;
-use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
-use crate::types::kinds::Outcome;
+use crate::tables::{ArchiveError, CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally};
+use crate::types::{LedgerTime, LogIndex, Ordinal, Outcome, ProposalNo, codec};
 
 /// How long ballots are still accepted after the deadline if they were signed in time. The period begins with the first
 /// log entry after the deadline, in milliseconds of ledger time.

@@ -3,7 +3,7 @@
 use aegis_crypto::Jwk;
 use serde::{Deserialize, Serialize};
 
-use crate::types::ids::{Ordinal, SeatName};
+use crate::types::{Ordinal, SeatName};
 
 /// A seat of the committee. The seat's number is its index in the list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,12 +4,8 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::{Record, key, record};
-use crate::tables::archive::ArchiveError;
-use crate::types::codec;
-use crate::types::ids::{LedgerTime, Ordinal};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::numbers::{NUMBERS_LEFT_OUT, NUMBERS_LEFT_OUT_MIN};
+use crate::tables::ArchiveError;
+use crate::types::{LedgerTime, Level, NUMBERS_LEFT_OUT, NUMBERS_LEFT_OUT_MIN, Ordinal, Status, codec};
 
 /// The ledger's counters, its time and its level. The only record of its table, stored with the empty key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,9 +6,8 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::refusals::deletion::DeletionFault;
-use crate::types::ids::{ErasureNo, LedgerTime, Ordinal, ProposalNo, SpaceId};
-use crate::types::principal::Principal;
+use crate::refusals::DeletionFault;
+use crate::types::{ErasureNo, LedgerTime, Ordinal, Principal, ProposalNo, SpaceId};
 
 /// A space's retention of ballots. Ballots are deleted only if it has both a rule and an export.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

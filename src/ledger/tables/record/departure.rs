@@ -4,7 +4,7 @@ use aegis_crypto::{Digest, Hasher};
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::types::ids::{AgentId, ProposalNo};
+use crate::types::{AgentId, ProposalNo};
 
 /// An elector has lost the right to vote before it voted. Later ballots of its delegates do not count for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

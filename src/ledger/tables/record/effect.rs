@@ -2,13 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::rules::meeting::MeetingRules;
-use crate::rules::policy::Policy;
-use crate::rules::report_weights::ReportWeights;
-use crate::tables::record::CommitteeChange;
-use crate::types::condition::Scalar;
-use crate::types::ids::{AgentId, Name, ProposalNo};
-use crate::types::kinds::{Category, Standing};
+use crate::rules::{MeetingRules, Policy, ReportWeights};
+use crate::tables::CommitteeChange;
+use crate::types::{AgentId, Category, Name, ProposalNo, Scalar, Standing};
 
 /// The change that a decision makes to the ledger when it is carried out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,9 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Record, key, record};
-use crate::tables::archive::ArchiveError;
-use crate::types::codec;
-use crate::types::event::{Event, EventPosition};
+use crate::tables::ArchiveError;
+use crate::types::{Event, EventPosition, codec};
 
 /// One or more consecutive events. The key is the number of the last one. New variants are appended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -7,9 +7,7 @@ use aegis_crypto::secret::{Announcement, Ciphertexts, Deal, JointKey, KeyRecord,
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
-use crate::types::joint_key::{JointKeyId, SeatSignature};
-use crate::types::kinds::RoundCause;
+use crate::types::{JointKeyId, LedgerTime, Ordinal, ProposalNo, RoundCause, SeatSignature};
 
 /// The shares of a joint key, while they are being made, ready or in use. The record is deleted when nobody needs it any
 /// more.

@@ -3,12 +3,12 @@
 
 use aegis_crypto::{Digest, Kid};
 
-use crate::rules::tiers::TierSet;
+use crate::rules::TierSet;
 pub use crate::tables::archive::after_prefix;
-use crate::types::ids::{AgentId, AgentNo, ErasureNo, LedgerTime, Name, Ordinal, ProposalNo, SpaceId, TokenNo, VoteId};
-use crate::types::kinds::{Category, DelegationScope, EvidenceKind};
-use crate::types::principal::Principal;
-use crate::types::signing::SignatureId;
+use crate::types::{
+    AgentId, AgentNo, Category, DelegationScope, ErasureNo, EvidenceKind, LedgerTime, Name, Ordinal, Principal,
+    ProposalNo, SignatureId, SpaceId, TokenNo, VoteId,
+};
 
 pub fn number(number: u64) -> Vec<u8> {
     number.to_be_bytes().to_vec()

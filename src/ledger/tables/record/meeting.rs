@@ -4,7 +4,7 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::count::Weight;
-use crate::types::ids::LedgerTime;
+use crate::types::LedgerTime;
 
 /// The terms of a round in a meeting. The full result contains them, so the certificate covers the meeting's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

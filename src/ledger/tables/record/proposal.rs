@@ -6,18 +6,13 @@ use serde::{Deserialize, Serialize};
 
 use super::{Record, key, record};
 use crate::count::Weight;
-use crate::rules::policy::Policy;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{Effect, LastCall, MeetingTerms};
-use crate::types::choice::{Alternative, Choice};
-use crate::types::codec;
-use crate::types::counting::{CountingSettings, LaterCounting, Majority};
-use crate::types::ids::{AgentId, AgentNo, LedgerTime, LogIndex, OptionId, Ordinal, ProposalNo};
-use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType};
-use crate::types::level::Level;
-use crate::types::lifecycle::Status;
-use crate::types::number::{Ppb, Ratio};
-use crate::types::principal::Principal;
+use crate::rules::Policy;
+use crate::tables::{ArchiveError, Effect, LastCall, MeetingTerms};
+use crate::types::{
+    AgentId, AgentNo, Alternative, Category, Choice, CountingSettings, LaterCounting, LedgerTime, Level, LogIndex,
+    Majority, Method, OptionId, Ordinal, Outcome, PowerSource, Ppb, Principal, ProposalNo, ProposalType, Ratio, Status,
+    codec,
+};
 
 /// The terms that were frozen when voting opened.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,9 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::rules::report_weights::ReportWeights;
-use crate::types::condition::Scalar;
-use crate::types::ids::{LedgerTime, ProposalNo};
+use crate::rules::ReportWeights;
+use crate::types::{LedgerTime, ProposalNo, Scalar};
 
 /// A value that a decision has set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

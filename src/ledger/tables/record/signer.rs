@@ -10,11 +10,11 @@ use aegis_crypto::{Digest, Jwk, Kid, PublicKey};
 use serde::{Deserialize, Serialize};
 
 use super::{Record, key, record};
-use crate::tables::archive::ArchiveError;
-use crate::types::codec;
-use crate::types::ids::{LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SpaceId};
-use crate::types::joint_key::{JointKeyId, SeatSignature};
-use crate::types::signing::{SignatureId, SigningStep};
+use crate::tables::ArchiveError;
+use crate::types::{
+    JointKeyId, LedgerTime, LogIndex, Name, Ordinal, ProposalNo, SeatSignature, SignatureId, SigningStep, SpaceId,
+    codec,
+};
 
 /// A signer. Its kind and its people are in the document of the proposal that has last defined it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,9 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::agent::registered_key;
 use super::{AgentRecord, Report, Stake, key, record};
-use crate::types::ids::{AgentId, AgentNo, Name};
-use crate::types::kinds::{Role, Standing};
-use crate::types::number::Ppb;
+use crate::types::{AgentId, AgentNo, Name, Ppb, Role, Standing};
 
 /// The parts of an [agent's record](AgentRecord) that the rules need. From level 2 on it is stored next to the record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,9 +5,8 @@ use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
 use super::{Record, key, record};
-use crate::tables::archive::ArchiveError;
-use crate::types::codec;
-use crate::types::ids::{AgentId, LedgerTime, TokenNo};
+use crate::tables::ArchiveError;
+use crate::types::{AgentId, LedgerTime, TokenNo, codec};
 
 words! {
     /// The role of a token that does not belong to an agent. Each role includes the rights of the one before it.

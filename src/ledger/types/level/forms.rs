@@ -6,9 +6,8 @@ use aegis_crypto::{Jws, JwsError};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 
-use crate::types::counting::PresentRule;
-use crate::types::level::Level;
-use crate::types::number::{NumberError, Ppb};
+use crate::types::number::NumberError;
+use crate::types::{Level, Ppb, PresentRule};
 
 /// The maximum number of electors that a proposal may have.
 pub const ELECTORATE_MAX: usize = 1_000_000;

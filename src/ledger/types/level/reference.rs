@@ -2,9 +2,9 @@
 
 use std::fs;
 
-use crate::authority::operation::OperationSpec;
-use crate::tables::table::Table;
-use crate::types::level::Level;
+use crate::authority::OperationSpec;
+use crate::tables::Table;
+use crate::types::Level;
 
 const PAGE: &str = "../../docs/operations/levels.md";
 const MARK: &str =

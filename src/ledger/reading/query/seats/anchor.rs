@@ -4,11 +4,8 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::reading::query::core;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{ClosingRecord, Record, key};
-use crate::tables::statement::Statement;
-use crate::tables::table::Table;
-use crate::types::audit::AuditEntry;
+use crate::tables::{Archive, ArchiveError, ClosingRecord, Record, Statement, Table, key};
+use crate::types::AuditEntry;
 
 /// The end of an audit log. Its hash covers every earlier entry, so tables continue this log if they have that entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,13 +2,10 @@
 
 use aegis_crypto::Signatures;
 
-use crate::entry::command::Command;
-use crate::secret::awaited::{awaits_decryption, awaits_message};
-use crate::signers::contributions::ContributionReader;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{CoreRecord, Record};
-use crate::tables::transaction::outcome_of;
+use crate::entry::Command;
+use crate::secret::{awaits_decryption, awaits_message};
+use crate::signers::ContributionReader;
+use crate::tables::{Archive, ArchiveError, CoreRecord, Genesis, Record, outcome_of};
 
 /// Returns true if the command is a valid contribution that the ledger waits for. It is false for everything that an
 /// honest leader cannot get into the tables, so nobody can make such a leader look faulty.

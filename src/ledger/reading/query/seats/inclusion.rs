@@ -2,21 +2,17 @@
 
 use aegis_crypto::Signatures;
 
-use crate::authority::signed::{LEEWAY_S, check_times};
-use crate::decisions::eligibility::can_vote_with;
-use crate::decisions::given_keys::is_signed_with_given_key;
-use crate::documents::ballot::CheckedBallot;
-use crate::documents::signed_ballot::SignedBallot;
+use crate::authority::{LEEWAY_S, check_times};
+use crate::decisions::{can_vote_with, is_signed_with_given_key};
+use crate::documents::{CheckedBallot, SignedBallot};
 use crate::encrypted::check_hidden;
 use crate::reading::query::KnownKeys;
-use crate::rules::secret::SECRET_REPLACEMENTS_MAX;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{BallotRecord, ClosingRecord, ProposalRecord, Record, key};
-use crate::tables::table::Table;
-use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentId, LedgerTime, Ordinal, VoteId};
-use crate::types::lifecycle::Status;
+use crate::rules::SECRET_REPLACEMENTS_MAX;
+use crate::tables::{
+    Archive, ArchiveError, BallotRecord, ClosingRecord, Genesis, ProposalRecord, Record, ScanOrder, Table, Transaction,
+    key,
+};
+use crate::types::{AgentId, LedgerTime, Ordinal, Status, VoteId};
 
 /// The status of a ballot that a node or a voter holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

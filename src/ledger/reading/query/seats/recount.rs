@@ -4,23 +4,19 @@ use std::collections::BTreeMap;
 
 use aegis_crypto::{Digest, Kid, PublicKey, Signatures};
 
-use crate::authority::attested::BoundKey;
-use crate::documents::document::read_document;
-use crate::documents::signed_ballot::SignedBallot;
+use crate::authority::BoundKey;
+use crate::documents::{SignedBallot, read_document};
 use crate::meetings::{LogSignatures, Replay};
-use crate::memory::state::erasures::ERASED;
-use crate::people::guests::GuestKeyRecord;
+use crate::memory::ERASED;
+use crate::people::GuestKeyRecord;
 use crate::reading::query::{ROWS_SCANNED_MAX, agent, ballots, closing, electorate, newest_committee, round_evidence};
 use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerms, Recounted};
-use crate::secret::certificate::KeyCertificate;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{AgentKey, ProposalRecord, Record, RetiredKeyRecord};
-use crate::tables::record::{ClosingRecord, PartialDecryptionsRecord};
-use crate::tables::transaction::Transaction;
-use crate::tables::{epochs, statement};
-use crate::types::ids::{AgentId, Ordinal, ProposalNo, VoteId};
-use crate::types::kinds::Outcome;
+use crate::secret::KeyCertificate;
+use crate::tables::{
+    AgentKey, Archive, ArchiveError, ClosingRecord, Genesis, PartialDecryptionsRecord, ProposalRecord, Record,
+    RetiredKeyRecord, Transaction, epochs, statement,
+};
+use crate::types::{AgentId, Ordinal, Outcome, ProposalNo, VoteId};
 
 /// Returns a present or former key of an agent, by its thumbprint. In a cluster with a committee, the registrar's
 /// attestation of the key is verified, so a manipulated table cannot assign a key to another agent.

@@ -11,27 +11,16 @@ use aegis_crypto::{Certificate, Digest, PublicKey};
 
 use super::succession::is_proven;
 use crate::reading::query::certified::certificate;
-use crate::refusals::refusal::Refusal;
-use crate::refusals::signer::SignerFault;
-use crate::secret::holders::ActingKeys;
-use crate::secret::tasks::{DealtShares, shares_for_signing};
-use crate::signers::contributions::signing_shares;
-use crate::signers::decided::{Signable, SignerDecision, refuse};
-use crate::signers::definition::{decisions_signer_id, signer_id};
-use crate::signers::format::Message;
-use crate::signers::subject::SignerSubject;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::epochs;
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{
-    CommitteeRecord, CoreRecord, JointKeyRecord, ProposalRecord, Record, SigningProgress, SigningRecord, key,
+use crate::refusals::{Refusal, SignerFault};
+use crate::secret::{ActingKeys, DealtShares, shares_for_signing};
+use crate::signers::{
+    Message, Signable, SignerDecision, SignerSubject, decisions_signer_id, refuse, signer_id, signing_shares,
 };
-use crate::tables::statement::Statement;
-use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, outcome_of};
-use crate::types::ids::{LogIndex, Ordinal, ProposalNo};
-use crate::types::joint_key::JointKeyId;
-use crate::types::signing::{SignatureId, SigningTurn};
+use crate::tables::{
+    Archive, ArchiveError, CommandError, CommitteeRecord, CoreRecord, Genesis, JointKeyRecord, ProposalRecord, Record,
+    SigningProgress, SigningRecord, Statement, Table, epochs, key, outcome_of,
+};
+use crate::types::{JointKeyId, LogIndex, Ordinal, ProposalNo, SignatureId, SigningTurn};
 
 /// A seat's part in an unfinished signature.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,13 +4,10 @@ use aegis_crypto::Certificate;
 use aegis_crypto::claims::TablesClaims;
 use serde::{Deserialize, Serialize};
 
-use crate::entry::founding::{Founding, signed_tables};
+use crate::entry::{Founding, signed_tables};
 use crate::reading::query::certified::{certificate, committee, newest_committee};
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::genesis::Genesis;
-use crate::tables::record::{CommitteeRecord, FoundingRecord, Record};
-use crate::tables::statement::Statement;
-use crate::types::ids::Ordinal;
+use crate::tables::{Archive, ArchiveError, CommitteeRecord, FoundingRecord, Genesis, Record, Statement};
+use crate::types::Ordinal;
 
 /// Proves the committee of an epoch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

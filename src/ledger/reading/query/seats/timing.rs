@@ -1,14 +1,10 @@
 //! The times that a node compares with its own clock, because the leader has chosen them.
 
 use crate::reading::query::core;
-use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{
-    ClosingRecord, FrozenTerms, INCLUSION_GRACE_MS, ProposalRecord, Record, UncertifiedRecord,
+use crate::tables::{
+    Archive, ArchiveError, ClosingRecord, FrozenTerms, INCLUSION_GRACE_MS, ProposalRecord, Record, UncertifiedRecord,
 };
-use crate::types::audit::AuditEntry;
-use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
-use crate::types::kinds::Outcome;
-use crate::types::signing::SignatureId;
+use crate::types::{AuditEntry, LedgerTime, LogIndex, Ordinal, Outcome, ProposalNo, SignatureId};
 
 /// An uncertified closing that time has caused, not ballots or a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,8 @@
 //! Samples of the kinds of refusals.
 
 use super::*;
-use crate::refusals::refusal::Ineligibility;
-use crate::types::ids::{TokenNo, VoteId};
-use crate::types::lifecycle::Status;
+use crate::refusals::Ineligibility;
+use crate::types::{Status, TokenNo, VoteId};
 
 /// One refusal of each kind that level 2 knows.
 pub(super) fn refusals() -> Vec<Refused<String>> {
