@@ -20,6 +20,6 @@ pub trait NodeConduct {
     }
 }
 
-pub(crate) struct Honest;
+pub struct Honest;
 
 impl NodeConduct for Honest {}
