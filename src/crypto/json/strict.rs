@@ -45,11 +45,23 @@ struct Trail {
 }
 
 impl Trail {
-    fn note<T>(&self, position: usize, result: Result<T, JsonFault>) -> Result<T, JsonFault> {
-        if result.is_err() {
-            self.path.borrow_mut().push(position);
+    /// Like [`Self::take_fault`], for the element or member at a position.
+    fn take_fault_at<T, E>(
+        &self,
+        position: usize,
+        wanted: ExpectedValue,
+        result: Result<T, E>,
+    ) -> Result<T, JsonFault> {
+        match result {
+            Ok(value) => Ok(value),
+            Err(_) => Err(self.fault(Some(position), wanted)),
         }
-        result
+    }
+
+    /// Not generic, since the other methods are compiled for each type that is parsed.
+    fn fault(&self, position: Option<usize>, wanted: ExpectedValue) -> JsonFault {
+        self.path.borrow_mut().extend(position);
+        self.stored_fault.take().unwrap_or(JsonFault::Unfit(Some(wanted)))
     }
 
     /// Stores a fault, and returns an empty error in its place. If the fault does not name the expected kind of value
@@ -64,7 +76,10 @@ impl Trail {
     /// Takes the stored fault. If there is none, serde_json itself has reported the error, because the value does not
     /// have the expected kind.
     fn take_fault<T, E>(&self, wanted: ExpectedValue, result: Result<T, E>) -> Result<T, JsonFault> {
-        result.map_err(|_| self.stored_fault.take().unwrap_or(JsonFault::Unfit(Some(wanted))))
+        match result {
+            Ok(value) => Ok(value),
+            Err(_) => Err(self.fault(None, wanted)),
+        }
     }
 }
 
@@ -234,8 +249,7 @@ impl<'de, A: SeqAccess<'de>> SeqAccess<'de> for Strict<'_, A> {
     fn next_element_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, JsonFault> {
         self.begun = self.begun.saturating_add(1);
         let element = self.inner.next_element_seed(Strict::new(seed, self.trail));
-        let element = self.trail.take_fault(OTHER, element);
-        self.trail.note(self.position(), element)
+        self.trail.take_fault_at(self.position(), OTHER, element)
     }
 
     fn size_hint(&self) -> Option<usize> {
@@ -249,14 +263,12 @@ impl<'de, A: MapAccess<'de>> MapAccess<'de> for Strict<'_, A> {
     fn next_key_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<Option<S::Value>, JsonFault> {
         self.begun = self.begun.saturating_add(1);
         let name = self.inner.next_key_seed(Strict::new(seed, self.trail));
-        let name = self.trail.take_fault(OTHER, name);
-        self.trail.note(self.position(), name)
+        self.trail.take_fault_at(self.position(), OTHER, name)
     }
 
     fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, JsonFault> {
         let value = self.inner.next_value_seed(Strict::new(seed, self.trail));
-        let value = self.trail.take_fault(OTHER, value);
-        self.trail.note(self.position(), value)
+        self.trail.take_fault_at(self.position(), OTHER, value)
     }
 
     fn size_hint(&self) -> Option<usize> {
@@ -270,8 +282,7 @@ impl<'de, 't, A: EnumAccess<'de>> EnumAccess<'de> for Strict<'t, A> {
 
     fn variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<(S::Value, Self::Variant), JsonFault> {
         let tag = self.inner.variant_seed(Strict::new(seed, self.trail));
-        let tag = self.trail.take_fault(OTHER, tag);
-        let (tag, variant) = self.trail.note(0, tag)?;
+        let (tag, variant) = self.trail.take_fault_at(0, OTHER, tag)?;
         Ok((tag, Strict::new(variant, self.trail)))
     }
 }
@@ -282,22 +293,19 @@ impl<'de, A: VariantAccess<'de>> VariantAccess<'de> for Strict<'_, A> {
 
     fn unit_variant(self) -> Result<(), JsonFault> {
         let content = self.inner.unit_variant();
-        let content = self.trail.take_fault(ExpectedValue::Text("`null`"), content);
-        self.trail.note(0, content)
+        self.trail.take_fault_at(0, ExpectedValue::Text("`null`"), content)
     }
 
     fn newtype_variant_seed<S: DeserializeSeed<'de>>(self, seed: S) -> Result<S::Value, JsonFault> {
         let seed = Strict::new(seed, self.trail);
         let content = self.inner.newtype_variant_seed(seed);
-        let content = self.trail.take_fault(CONTENT, content);
-        self.trail.note(0, content)
+        self.trail.take_fault_at(0, CONTENT, content)
     }
 
     fn tuple_variant<V: Visitor<'de>>(self, len: usize, visitor: V) -> Result<V::Value, JsonFault> {
         let visitor = self.visitor(ExpectedValue::Elements(len), visitor);
         let content = self.inner.tuple_variant(len, visitor);
-        let content = self.trail.take_fault(CONTENT, content);
-        self.trail.note(0, content)
+        self.trail.take_fault_at(0, CONTENT, content)
     }
 
     fn struct_variant<V: Visitor<'de>>(
@@ -307,7 +315,6 @@ impl<'de, A: VariantAccess<'de>> VariantAccess<'de> for Strict<'_, A> {
     ) -> Result<V::Value, JsonFault> {
         let visitor = self.visitor(ExpectedValue::Struct, visitor);
         let content = self.inner.struct_variant(fields, visitor);
-        let content = self.trail.take_fault(CONTENT, content);
-        self.trail.note(0, content)
+        self.trail.take_fault_at(0, CONTENT, content)
     }
 }
