@@ -83,7 +83,7 @@ fn commands(text: &str) -> Vec<String> {
 #[test]
 fn the_documented_life_cycle_matches_the_ledger() {
     let table = aegis_ledger::life_cycle();
-    assert!(read("docs/life-cycle.md").contains(&table), "{table}");
+    assert!(read("docs/reference/statuses.md").contains(&table), "{table}");
 }
 
 #[test]

@@ -87,6 +87,10 @@ fn stderr(output: &Output) -> String {
     String::from_utf8(output.stderr.clone()).unwrap()
 }
 
+fn shell_blocks(page: &str) -> impl Iterator<Item = &str> {
+    page.split("```").filter_map(|block| block.strip_prefix("sh\n"))
+}
+
 /// Runs a script in the folder of the demonstration, and returns its output.
 fn paste(folder: &Path, script: &str) -> String {
     let shell = Command::new("bash").current_dir(folder).args(["-euc", script]).output().unwrap();
@@ -113,16 +117,17 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
         out.lines().filter_map(|line| line.strip_prefix("  ")).map(|line| format!("{line}\n")).collect();
     assert!(pasted.lines().count() <= 7, "{pasted}");
     let (readme, tour) = (read(&project("README.md")), read(&project("docs/tour.md")));
-    for command in readme.lines().filter_map(|line| line.strip_prefix("$ ")) {
-        assert!(pasted.contains(command), "{command}");
-    }
-    let tour = String::from_iter(tour.split("```").filter_map(|block| block.strip_prefix("sh\n")));
-    let text = paste(folder.path(), &(pasted + &tour));
-    for shown in ["vote_19_1 recorded: demo-1 votes for on prop_19", "certificate: 3 of 4 seats of epoch 0"] {
+    let exports = String::from_iter(pasted.split_inclusive('\n').filter(|line| line.starts_with("export ")));
+    let vote = shell_blocks(&readme).find(|block| block.contains("curl")).unwrap().replace("127.0.0.1", &host());
+    let verify = String::from_iter(readme.split_inclusive('\n').filter_map(|line| line.strip_prefix("$ ")));
+    let text = paste(folder.path(), &pasted) + &paste(folder.path(), &[vote, exports.clone(), verify].concat());
+    for shown in ["\"approved\"", "certificate: 3 of 4 seats of epoch 0"] {
         assert!(readme.contains(shown) && text.contains(shown), "{text}");
     }
+    let text = text + &paste(folder.path(), &(exports + &String::from_iter(shell_blocks(&tour))));
     for expected in [
-        "prop_20  approved",
+        "vote_19_1 recorded: demo-1 votes for on prop_19",
+        "prop_21  approved",
         "the audit log is valid",
         "  decision  rejected",
         "prop_1, round 1, closing 1 of cluster ",
