@@ -20,7 +20,6 @@ use utoipa::openapi::path::Operation;
 use super::declared::declared;
 use super::query::Query;
 use super::reply::{HandlerResult, Reply};
-use super::route::Route;
 use crate::backend::{Backend, Consistency, LedgerView, NodeNumber};
 use crate::edge::Edge;
 use crate::page_reader::PageReader;
@@ -34,16 +33,21 @@ pub(crate) const JSON_DEPTH_MAX: u8 = 16;
 /// The maximum length of a token, in bytes.
 const TOKEN_BYTES_MAX: usize = 256;
 
+/// The route that matches a request.
+pub(crate) struct MatchedRoute {
+    /// The operation's path, which is the same for all base paths.
+    pub(crate) path: &'static str,
+    /// The value of the path's parameter.
+    pub(crate) param: Option<String>,
+    pub(crate) operators_read_all: bool,
+    pub(crate) description: Option<fn() -> Operation>,
+}
+
 /// A request whose head and body have been received.
 pub(crate) struct Call {
     pub(crate) edge: Arc<Edge>,
     pub(crate) head: Parts,
-    /// The value of the path's parameter.
-    param: Option<String>,
-    /// The operation's path, which is the same for all base paths.
-    path: &'static str,
-    operators_read_all: bool,
-    description: Option<fn() -> Operation>,
+    route: MatchedRoute,
     body: Bytes,
     /// The caller's address and identity.
     pub(crate) identity: CallerIdentity,
@@ -53,21 +57,11 @@ pub(crate) struct Call {
 }
 
 impl Call {
-    pub(crate) fn new(
-        edge: Arc<Edge>,
-        client: Holder,
-        head: Parts,
-        route: &Route,
-        param: Option<String>,
-        body: Bytes,
-    ) -> Self {
+    pub(crate) fn new(edge: Arc<Edge>, client: Holder, head: Parts, route: MatchedRoute, body: Bytes) -> Self {
         Self {
             edge,
             head,
-            param,
-            path: route.path,
-            operators_read_all: route.operators_read_all,
-            description: route.description,
+            route,
             body,
             identity: CallerIdentity::of(client),
             space: OnceLock::new(),
@@ -85,7 +79,7 @@ impl Call {
 
     /// The method and path of the matching route.
     pub(crate) fn route(&self) -> (Method, &'static str) {
-        (self.head.method.clone(), self.path)
+        (self.head.method.clone(), self.route.path)
     }
 
     /// The request body. Its size was limited while it was received.
@@ -114,7 +108,7 @@ impl Call {
                 self.space.get_or_init(|| space);
             }
         }
-        Ok(parameters.described_by(self.description))
+        Ok(parameters.described_by(self.route.description))
     }
 
     /// Limits later reads to a space, unless the parameter `space` names one. Call `query` first.
@@ -129,7 +123,7 @@ impl Call {
 
     /// The value of the path's parameter.
     pub(crate) fn param(&self) -> &str {
-        self.param.as_deref().unwrap_or_default()
+        self.route.param.as_deref().unwrap_or_default()
     }
 
     fn parsed<T: FromStr>(&self, unknown: impl FnOnce(String) -> Problem) -> Result<T, Problem> {
@@ -210,7 +204,7 @@ impl Call {
         if self.read_access.get().is_none() {
             self.service().rates.admit_read(&self.identity)?;
         }
-        if read_access.is_operator && self.operators_read_all {
+        if read_access.is_operator && self.route.operators_read_all {
             read_access = ReadAccess::everything();
         }
         if let Some(name) = self.space.get() {
@@ -280,7 +274,7 @@ impl Call {
     /// Fails unless the request has the administrator's token, or that of an agent with the role in the operation's
     /// declaration.
     pub(crate) async fn require_rank(&self) -> Result<Principal, Problem> {
-        let least = declared(&self.head.method, self.path).and_then(|declared| declared.role);
+        let least = declared(&self.head.method, self.route.path).and_then(|declared| declared.role);
         self.service().require_rank(&self.caller(), least).await
     }
 
@@ -315,7 +309,7 @@ impl Call {
             idempotency_key: key.map(|key| key.to_str().unwrap_or_default()),
             request_digest: Hasher::tagged("aegis/request/1")
                 .bytes(self.head.method.as_str().as_bytes())
-                .bytes(self.path.as_bytes())
+                .bytes(self.route.path.as_bytes())
                 .bytes(self.param().as_bytes())
                 .bytes(&self.body)
                 .finish(),

@@ -16,9 +16,9 @@ use futures::FutureExt as _;
 use http::request::Parts;
 use http::{HeaderName, HeaderValue, Method, StatusCode, Version};
 
-use super::call::Call;
+use super::call::{Call, MatchedRoute};
 use super::reply::{CommonHeaders, Reply, X_REQUEST_ID};
-use super::route::{MeasuredRoute, RouteTimeout, count};
+use super::route::{MeasuredRoute, Route, RouteTimeout, count};
 use super::traced::Traced;
 use crate::edge::Edge;
 use crate::problem::Problem;
@@ -134,7 +134,9 @@ async fn run(
         RouteTimeout::WholeState => limits.request_timeout.max(WHOLE_STATE_TIMEOUT),
         RouteTimeout::Unlimited => Duration::MAX,
     };
-    let call = Call::new(Arc::clone(edge), client, head, route, param, body);
+    let Route { path, operators_read_all, description, .. } = *route;
+    let matched = MatchedRoute { path, param, operators_read_all, description };
+    let call = Call::new(Arc::clone(edge), client, head, matched, body);
     let handled = async {
         if let Some(role) = route.role {
             call.service().require_role(&call.caller(), role).await?;
