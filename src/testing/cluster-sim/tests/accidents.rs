@@ -148,7 +148,12 @@ fn after_all_machines_were_set_back_the_cluster_goes_on_or_one_command_works() {
         let first = &report["findings"][0];
         if ["cluster_set_back", "history_forked"].contains(&first["code"].as_str().unwrap_or_default()) {
             let command = first["remedy"].as_str().unwrap().split('`').nth_back(1).unwrap();
-            cluster.restore_in_place(command.strip_prefix("aegis ").unwrap());
+            // Copies that lack less than five seconds count as dishonest, so the operator may have to choose a node.
+            if pause_s == 0 && command == "aegis restore --from-nodes" {
+                restore_after_liar(cluster);
+            } else {
+                cluster.restore_in_place(command.strip_prefix("aegis ").unwrap());
+            }
         }
         cluster.ready();
         cluster.get(2, "/proposals/prop_1").is(200);
