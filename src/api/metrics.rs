@@ -165,7 +165,7 @@ catalogue! {
     Gauge CLOCK_OFFSET = "aegis_clock_offset_seconds", Seconds;
         "Seconds by which this node's clock is ahead of most other nodes' clocks; negative if it is behind."
     Gauge PEER_ROUND_TRIP = "aegis_peer_round_trip_seconds", Seconds;
-        "The shortest time that a question to another node and its answer took in the last half minute."
+        "The shortest round trip to another node in the last half minute."
     Gauge SETTING = "aegis_setting", Count;
         "The value of a configuration key that has to fit those of other nodes; 1 for true and 0 for false."
     Counter PEER_FAILURES = "aegis_peer_failures_total", Count;
@@ -177,7 +177,7 @@ catalogue! {
     Histogram FSYNC_DURATION = "aegis_fsync_duration_seconds", Seconds, SYNC_SECONDS;
         "Duration of a synced write to the log."
     Gauge FSYNC_RECENT = "aegis_fsync_recent_seconds", Seconds;
-        "The longest synced write of a typical second, among the last 30 seconds with writes. Absent if there were hardly any in ten minutes."
+        "The node notes the slowest sync of each second, and reports a typical one from the last 30 seconds that had writes. Absent if there were hardly any writes in ten minutes."
     Histogram APPLY_DURATION = "aegis_apply_duration_seconds", Seconds, APPLY_SECONDS;
         "Time to apply a batch of entries and write its changes."
     Histogram SNAPSHOT_DURATION = "aegis_snapshot_duration_seconds", Seconds, SNAPSHOT_SECONDS;
@@ -237,7 +237,7 @@ catalogue! {
     Histogram DECISION_DURATION = "aegis_decision_duration_seconds", Seconds, DECISION_SECONDS;
         "Time from the opening of voting to its end, for every outcome."
     Gauge COMMITTEE_VIEW = "aegis_committee_view", Count;
-        "The view in which this validator works, or which it asks for. Each view has another primary."
+        "The PBFT view in which this validator works, or which it asks for. Each view has another primary."
     Gauge COMMITTEE_CHANGING_VIEW = "aegis_committee_changing_view", Count;
         "1 while this validator waits for a new view to begin, else 0."
     Counter COMMITTEE_VIEW_CHANGES = "aegis_committee_view_changes_total", Count;

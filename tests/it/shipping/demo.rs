@@ -117,14 +117,14 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
         out.lines().filter_map(|line| line.strip_prefix("  ")).map(|line| format!("{line}\n")).collect();
     assert!(pasted.lines().count() <= 7, "{pasted}");
     let (readme, tour) = (read(&project("README.md")), read(&project("docs/tour.md")));
-    let exports = String::from_iter(pasted.split_inclusive('\n').filter(|line| line.starts_with("export ")));
+    let setup = String::from_iter(pasted.split_inclusive('\n').take(3));
     let vote = shell_blocks(&readme).find(|block| block.contains("curl")).unwrap().replace("127.0.0.1", &host());
     let verify = String::from_iter(readme.split_inclusive('\n').filter_map(|line| line.strip_prefix("$ ")));
-    let text = paste(folder.path(), &pasted) + &paste(folder.path(), &[vote, exports.clone(), verify].concat());
+    let text = paste(folder.path(), &pasted) + &paste(folder.path(), &[vote, setup.clone(), verify].concat());
     for shown in ["\"approved\"", "certificate: 3 of 4 seats of epoch 0"] {
         assert!(readme.contains(shown) && text.contains(shown), "{text}");
     }
-    let text = text + &paste(folder.path(), &(exports + &String::from_iter(shell_blocks(&tour))));
+    let text = text + &paste(folder.path(), &(setup + &String::from_iter(shell_blocks(&tour))));
     for expected in [
         "vote_19_1 recorded: demo-1 votes for on prop_19",
         "prop_21  approved",

@@ -179,8 +179,7 @@ fn last_members(
         2 * **count > total && (**count > 1 || voters(reported) >= voters(members)) && reported.iter().all(is_confirmed)
     });
     if agreed.is_none() && total > 0 {
-        let warning =
-            "the data of some nodes has other members. If the nodes above are wrong, restore with a --host for each.";
+        let warning = "the data disagrees on which nodes the cluster has. If the nodes above are wrong, restore with a --host for each.";
         sources.old.warnings.push(warning.to_owned());
     }
     Ok(agreed.map_or(members, |(reported, _)| reported).clone())
