@@ -150,9 +150,9 @@ reference: deps ## Write the reference of commands, events, errors and levels in
 	scripts/cargo test $(DEV) --lib -- --ignored write_the_reference
 
 .PHONY: histories
-histories: deps ## Record logs of the newest level from the ledger's tests, for the release COMMIT=<commit>
-	@[ -n "$(COMMIT)" ] || { echo 'usage: make histories COMMIT=<commit>' >&2; exit 2; }
-	export AEGIS_RECORDED_LOGS=$$(mktemp -d) AEGIS_HISTORIES="$(CURDIR)/tests/data/released/$(COMMIT)/histories.postcard"; \
+histories: deps ## Record logs of the newest level from the ledger's tests, for the release FOR=<version>
+	@[ -n "$(FOR)" ] || { echo 'usage: make histories FOR=<version>' >&2; exit 2; }
+	export AEGIS_RECORDED_LOGS=$$(mktemp -d) AEGIS_HISTORIES="$(CURDIR)/tests/data/histories/$(FOR).postcard"; \
 	trap 'rm -r "$$AEGIS_RECORDED_LOGS"' EXIT; \
 	scripts/cargo test $(DEV) --test ledger; \
 	scripts/cargo test $(DEV) --test ledger -- --ignored --nocapture write_the_histories

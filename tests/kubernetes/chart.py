@@ -79,7 +79,8 @@ further = ["settings.storage.cache_mib", "settings.api.open_reads", "podLabels.t
 for path in [".".join(it) for it in known if it] + further:
     made = helm("template", *ALL, "--set", f"{path}=null")
     assert not re.search('"null"|<nil>|<no value>|%!|:null', made.stdout), path
-    is_named = re.search(f"(required|missing property|set `).*{path.split('.')[-1]}|{path}.* is required", made.stderr)
+    name = path.split(".")[-1]
+    is_named = re.search(f"(required|missing property|set `).*{name}|{path}.* is required", made.stderr)
     assert not made.returncode or is_named, (path, made.stderr)
 assert settings(rendered("--set", "image=aegis:1,settings.api.open_reads=null")) == settings(plain)
 unset = rendered("--set", "image=aegis:1,podSecurityContext=null")["StatefulSet/aegis"]

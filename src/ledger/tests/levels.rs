@@ -1,6 +1,8 @@
 //! Levels: at an older level, this version must write the same bytes as the releases of that level. At any level, all
 //! replicas must agree.
 
+use std::collections::BTreeSet;
+
 use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
@@ -11,9 +13,13 @@ use crate::random_acts::*;
 use crate::recorded::{ReleasedHistory, decoded};
 use crate::replay::*;
 
+fn file_of(release: &str) -> Vec<u8> {
+    std::fs::read(format!("../../tests/data/histories/{release}.postcard")).unwrap()
+}
+
 /// Reads the histories of a release that stored the size of the committee in place of a genesis document.
-fn random_histories(level: Level, file: &[u8]) -> Vec<ReleasedHistory> {
-    let histories: Vec<(u32, EncodedLog, [u8; 32], [u8; 32])> = postcard::from_bytes(file).unwrap();
+fn random_histories(release: &str, level: Level) -> Vec<ReleasedHistory> {
+    let histories: Vec<(u32, EncodedLog, [u8; 32], [u8; 32])> = postcard::from_bytes(&file_of(release)).unwrap();
     let complete = |(seats, log, state, trace)| ReleasedHistory {
         name: "random".to_owned(),
         genesis: genesis_with(seats).bytes().to_vec(),
@@ -23,6 +29,13 @@ fn random_histories(level: Level, file: &[u8]) -> Vec<ReleasedHistory> {
         trace,
     };
     histories.into_iter().map(complete).collect()
+}
+
+fn recorded_histories(release: &str, levels: &[u32]) -> Vec<ReleasedHistory> {
+    let histories: Vec<ReleasedHistory> = postcard::from_bytes(&file_of(release)).unwrap();
+    let found = BTreeSet::from_iter(histories.iter().map(|history| history.level));
+    assert!(found.iter().eq(levels), "{found:?}");
+    histories
 }
 
 fn assert_same_bytes(histories: Vec<ReleasedHistory>) {
@@ -40,48 +53,32 @@ fn assert_same_bytes(histories: Vec<ReleasedHistory>) {
 
 #[test]
 fn released_histories_of_level_1_produce_the_same_bytes() {
-    let file = include_bytes!("../../../tests/data/released/7496736/histories.postcard");
-    assert_same_bytes(random_histories(Level::One, file));
+    assert_same_bytes(random_histories("0.1.0", Level::One));
 }
 
 #[test]
 fn released_histories_of_level_2_produce_the_same_bytes() {
-    let file = include_bytes!("../../../tests/data/released/7534562/histories.postcard");
-    assert_same_bytes(random_histories(Level::Two, file));
+    assert_same_bytes(random_histories("0.2.0", Level::Two));
 }
 
 #[test]
 fn released_histories_of_levels_3_to_5_produce_the_same_bytes() {
-    let file = include_bytes!("../../../tests/data/released/9009866/histories.postcard");
-    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
-    for level in 3..=5 {
-        assert!(histories.iter().any(|history| history.level == level));
-    }
-    assert_same_bytes(histories);
+    assert_same_bytes(recorded_histories("0.3.0", &[3, 4, 5]));
 }
 
 #[test]
 fn released_histories_of_level_6_produce_the_same_bytes() {
-    let file = include_bytes!("../../../tests/data/released/f2c475c/histories.postcard");
-    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
-    assert!(histories.iter().all(|history| history.level == 6));
-    assert_same_bytes(histories);
+    assert_same_bytes(recorded_histories("0.4.0", &[6]));
 }
 
 #[test]
 fn released_histories_of_level_7_produce_the_same_bytes() {
-    let file = include_bytes!("../../../tests/data/released/8fd6057/histories.postcard");
-    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
-    assert!(histories.iter().all(|history| history.level == 7));
-    assert_same_bytes(histories);
+    assert_same_bytes(recorded_histories("0.5.0", &[7]));
 }
 
 #[test]
 fn released_histories_of_level_8_produce_the_same_bytes() {
-    let file = include_bytes!("../../../tests/data/released/bd287e7/histories.postcard");
-    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
-    assert!(histories.iter().all(|history| history.level == 8));
-    assert_same_bytes(histories);
+    assert_same_bytes(recorded_histories("0.6.0", &[8]));
 }
 
 /// Before the level rises, everything is the same as if it never rose. Afterwards replicas agree however they replay

@@ -273,7 +273,7 @@ levels! {
         /// A decision can set the weights of the figures in oracles' reports.
         pub has_report_weights;
     }
-    Nine = 9, None, {
+    Nine = 9, Some("0.7.0"), {
         /// New votes have safeguards: a short period, the author's method and an emergency action need enough
         /// supporters, and accuracy follows the heads. **Before, a few members could decide for all, and remove the others.**
         pub has_safeguards;
