@@ -282,8 +282,9 @@ fn a_list_invites_everybody_once() {
     assert!(agent.contains(r#""weight":3"#), "{agent}");
 
     assert_eq!(place.ok(&with(&["--out", "links.csv"])), "");
-    let table = secret::read(&place.folder.path().join("links.csv")).unwrap();
-    assert!(table.starts_with("\u{feff}name,id,link,"));
+    let links = place.folder.path().join("links.csv");
+    assert!(fs::read_to_string(&links).unwrap().starts_with("\u{feff}name,id,link,"));
+    let table = secret::read(&links).unwrap();
     assert_eq!(rows(&table), first[1..]);
     place.refused(&with(&["--out", "links.csv"]), "exists already");
 
