@@ -174,9 +174,8 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
         assert_eq!((code, verdicts.as_str()), (Some(1), ""), "{notes}");
         assert!(notes.contains(why), "{notes}");
     }
-    let errs_twice = |number, asked: &Value| match number < SAMPLES {
-        true => scores(score(asked) == "0.9"),
-        false => scores(number < SAMPLES + 2),
+    let errs_twice = |number, asked: &Value| {
+        if number < SAMPLES { scores(score(asked) == "0.9") } else { scores(number < SAMPLES + 2) }
     };
     let (code, verdicts, notes) = run(&ModelEndpoint::start(errs_twice));
     assert_eq!((code, verdicts.as_str()), (Some(0), ""), "{notes}");

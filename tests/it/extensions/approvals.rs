@@ -395,14 +395,13 @@ async fn removing_an_agent_lists_the_affected_approvals() {
 
 /// Runs a command without the capabilities that let root read every file.
 fn without_reading_everything(command: &Command) -> Command {
-    let mut bounded = match rustix::process::geteuid().is_root() {
-        true => {
-            let mut bounded = Command::new("setpriv");
-            bounded.args(["--bounding-set", "-dac_override,-dac_read_search"]);
-            bounded.arg(command.get_program());
-            bounded
-        }
-        false => Command::new(command.get_program()),
+    let mut bounded = if rustix::process::geteuid().is_root() {
+        let mut bounded = Command::new("setpriv");
+        bounded.args(["--bounding-set", "-dac_override,-dac_read_search"]);
+        bounded.arg(command.get_program());
+        bounded
+    } else {
+        Command::new(command.get_program())
     };
     bounded.args(command.get_args());
     for (name, value) in command.get_envs() {

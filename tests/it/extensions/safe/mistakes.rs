@@ -76,11 +76,10 @@ impl Treasury {
     pub(super) fn warns_of_calls_that_pay_nothing(&self) {
         let (rpc, mut refusals) = (self.rpc.clone(), 0..2);
         let lagging = serve(move |request| {
-            let answer = match request.contains("eth_call") && refusals.next().is_some() {
-                true => r#"{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"header not found"}}"#.to_owned(),
-                false => printed(
-                    Command::new("curl").args(["-s", "--noproxy", "*", "--json", request, &rpc]).output().unwrap(),
-                ),
+            let answer = if request.contains("eth_call") && refusals.next().is_some() {
+                r#"{"jsonrpc":"2.0","id":1,"error":{"code":-32000,"message":"header not found"}}"#.to_owned()
+            } else {
+                printed(Command::new("curl").args(["-s", "--noproxy", "*", "--json", request, &rpc]).output().unwrap())
             };
             Some(("200 OK", "", answer))
         });

@@ -233,9 +233,10 @@ pub async fn erasure(group: &Group) {
         drop(replication);
         group.vote(&proposal, resident, &format!("for --reason 'Mr {word} is to blame.'")).await;
         group.certified(&proposal).await;
-        match is_whole_proposal {
-            true => order(owner, format!("erase-proposal {proposal}"), word).await,
-            false => order(resident, format!("erase-texts {} --proposal {proposal}", resident.id), word).await,
+        if is_whole_proposal {
+            order(owner, format!("erase-proposal {proposal}"), word).await
+        } else {
+            order(resident, format!("erase-texts {} --proposal {proposal}", resident.id), word).await
         }
     }
     let (word, decider) = (erased_word(group.number()), &group.deciders[1..2]);

@@ -134,9 +134,10 @@ impl Shell {
         let [stdout, stderr] =
             [output.stdout, output.stderr].map(|bytes| String::from_utf8_lossy(&bytes).trim().to_owned());
         assert_ne!(output.status.code(), Some(2), "aegis {line}: {stderr}");
-        match output.status.success() {
-            true => Ok(stdout),
-            false => Err(format!("aegis {line}: {}: {stderr} {stdout}", output.status)),
+        if output.status.success() {
+            Ok(stdout)
+        } else {
+            Err(format!("aegis {line}: {}: {stderr} {stdout}", output.status))
         }
     }
 
