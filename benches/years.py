@@ -111,7 +111,9 @@ def clock(days: int) -> dict[str, str]:
     libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
     if not libraries:
         sys.exit("faketime is missing. Run `scripts/deps faketime`.")
-    return {"LD_PRELOAD": libraries[0], "FAKETIME": f"{days:+}d", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
+    # With its "monotonic fix", libfaketime ends the waits of jemalloc's threads at once, and they spin.
+    return {"LD_PRELOAD": libraries[0], "FAKETIME": f"{days:+}d", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+            "FAKETIME_FORCE_MONOTONIC_FIX": "0"}
 
 
 def build(folder: pathlib.Path, binary: str, port: int, ballots: int, env: dict[str, str]) -> None:

@@ -36,7 +36,9 @@ impl WrongClock {
                 .env("FAKETIME_TIMESTAMP_FILE", &offset)
                 .env("FAKETIME_NO_CACHE", "1")
                 // Timers still run correctly.
-                .env("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+                .env("FAKETIME_DONT_FAKE_MONOTONIC", "1")
+                // With this fix, libfaketime ends the waits of jemalloc's threads at once, and they spin.
+                .env("FAKETIME_FORCE_MONOTONIC_FIX", "0");
         }
     }
 }
