@@ -87,12 +87,10 @@ unset = rendered("--set", "image=aegis:1,podSecurityContext=null")["StatefulSet/
 assert "runAsUser" not in unset["spec"]["template"]["spec"]["securityContext"]
 assert not [it for it in (CONFIG / "helm").rglob("*") if it.is_symlink()], "a copy of the chart would lack these"
 
-releases = list(Path("tests/data/released").glob("*/helm-values.yaml"))
-assert releases
-for values in releases:
-    gone = value_paths(json.loads(values.with_suffix(".schema.json").read_text())) - known
-    assert not gone, (values, gone)
-    assert rendered("--values", str(values), "--set", "image=aegis:1") == plain, values
+released = Path("tests/data/released/cc88a75/helm-values.yaml")
+gone = value_paths(json.loads(released.with_suffix(".schema.json").read_text())) - known
+assert not gone, gone
+assert rendered("--values", str(released), "--set", "image=aegis:1") == plain
 
 chart = yaml.safe_load((CONFIG / "helm/Chart.yaml").read_text())
 assert re.findall('(?m)^version = "(.*)"', Path("Cargo.toml").read_text()) == [chart["appVersion"]]

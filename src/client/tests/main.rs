@@ -1,6 +1,6 @@
-//! Checks that programs which were written for released versions keep working.
+//! Checks that programs which were written for the newest release keep working.
 //!
-//! The programs are compiled, but not run. If one no longer compiles, correct the library and not the program.
+//! The program is compiled, but not run. If it no longer compiles, correct the library and not the program.
 #![allow(clippy::unwrap_used)]
 
 /// Compiles a call of each function with the given types. Generic parameters are in brackets before the name.
@@ -33,15 +33,8 @@ macro_rules! variants {
 
 mod restored;
 
-// The programs name many items without using them, and never change, so they cannot follow new lints.
+// The program names many items without using them, and never changes, so it cannot follow new lints.
 #[rustfmt::skip]
 #[allow(unused, clippy::print_stdout, clippy::all)]
-#[path = "../../../tests/data/released"]
-mod programs {
-    #[path = "f2c475c/program.rs"]
-    mod v0_4_0;
-    #[path = "8fd6057/program.rs"]
-    mod v0_5_0;
-    #[path = "bd287e7/program.rs"]
-    mod v0_6_0;
-}
+#[path = "../../../tests/data/released/cc88a75/program.rs"]
+mod program;

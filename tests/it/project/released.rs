@@ -1,12 +1,12 @@
-//! Checks that this version is compatible with released ones: programs written for them keep working, and their stored
-//! data opens.
+//! Checks that this version is compatible with released ones: the stored data of all of them opens, and programs written
+//! for the newest one keep working.
 //!
-//! `tests/data/released` has a folder for each released commit, with data, answers, an API document and shell
-//! completions from its own binary.
+//! `tests/data/released` has a folder for each released commit, with data and answers from its own binary.
 
 mod answers;
 mod features;
 mod fifth;
+mod levels;
 mod openapi;
 mod running;
 
@@ -17,23 +17,9 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::support::cluster::aegis_ok;
-use crate::support::released::{FIRST, Release, SECOND, bundles_in};
-
-/// The known mistakes in released API documents, by release. A `*` matches any text.
-const CORRECTED: &str = include_str!("released/corrected.txt");
+use crate::support::released::{NEWEST, Release, bundles_in};
 
 impl Release {
-    /// The known mistakes in this release's API document.
-    fn corrected(&self) -> impl Iterator<Item = &'static str> {
-        let commit = self.0.file_name().unwrap().to_str().unwrap();
-        let sections = CORRECTED.split("\n\n").map(str::lines);
-        let own = sections.filter_map(move |mut lines| {
-            let heading = lines.next()?;
-            (heading.starts_with('[') && heading.contains(commit)).then_some(lines)
-        });
-        own.flatten()
-    }
-
     /// The release's answers, each with its path below `/api/v1/consensus/`.
     fn answers(&self) -> Vec<(String, Value)> {
         let files = fs::read_dir(self.path("answers")).unwrap();
@@ -46,17 +32,6 @@ impl Release {
                 (path, self.answer(&name))
             })
             .collect()
-    }
-}
-
-/// Whether a line matches a pattern, in which a `*` matches any text.
-fn is_like(line: &str, pattern: &str) -> bool {
-    match pattern.split_once('*') {
-        Some((begins, ends)) => {
-            let rest = line.strip_prefix(begins);
-            rest.is_some_and(|rest| rest.ends_with(ends))
-        }
-        None => line == pattern,
     }
 }
 
@@ -93,43 +68,30 @@ fn certificates_and_bundles_of_a_release_are_valid_offline() {
     }
 }
 
+fn api_documents() -> (Value, Value) {
+    let then = serde_json::from_str(&Release::of(NEWEST).read("openapi.json")).unwrap();
+    (then, serde_json::to_value(aegis_api::openapi()).unwrap())
+}
+
 #[test]
-fn clients_of_a_release_find_every_route_and_field() {
-    let now = serde_json::to_value(aegis_api::openapi()).unwrap();
-    for release in Release::all() {
-        let then = serde_json::from_str(&release.read("openapi.json")).unwrap();
-        let mut breaks = openapi::breaks(&then, &now);
-        for corrected in release.corrected() {
-            let before = breaks.len();
-            breaks.retain(|line| !is_like(line, corrected));
-            assert!(breaks.len() < before, "no mistake matches this correction: {corrected}");
-        }
-        assert!(breaks.is_empty(), "{}: {breaks:#?}", release.0.display());
-    }
+fn clients_of_the_newest_release_find_every_route_and_field() {
+    let (then, now) = api_documents();
+    assert_eq!(openapi::breaks(&then, &now), [""; 0]);
 }
 
 /// A generated client calls functions and types by the names in the API document, so each schema and each operation
 /// must keep its name.
 #[test]
-fn generated_clients_of_a_release_find_every_name() {
-    let now = serde_json::to_value(aegis_api::openapi()).unwrap();
-    let (schemas_now, operations_now) = (names(&now["components"]["schemas"]), operations(&now));
-    let document = |release: &Release| -> Value { serde_json::from_str(&release.read("openapi.json")).unwrap() };
-    let kept_by_second = operations(&document(&Release::of(SECOND)));
-    for release in &Release::all() {
-        let then = document(release);
-        let schemas = names(&then["components"]["schemas"]);
-        let gone: Vec<_> = schemas.difference(&schemas_now).collect();
-        assert!(gone.is_empty(), "{}: {gone:#?}", release.0.display());
+fn generated_clients_of_the_newest_release_find_every_name() {
+    let (then, now) = api_documents();
+    let [schemas, schemas_now] = [&then, &now].map(|document| names(&document["components"]["schemas"]));
+    let gone = Vec::from_iter(schemas.difference(&schemas_now));
+    assert!(gone.is_empty(), "{gone:#?}");
 
-        let mut operations = operations(&then);
-        if release.is(FIRST) {
-            operations.retain(|id, _| kept_by_second.contains_key(id));
-        }
-        assert!(!operations.is_empty());
-        operations.retain(|id, route| operations_now.get(id) != Some(&*route));
-        assert!(operations.is_empty(), "{}: operations were renamed or moved: {operations:#?}", release.0.display());
-    }
+    let [mut operations, operations_now] = [&then, &now].map(operations);
+    assert!(!operations.is_empty());
+    operations.retain(|id, route| operations_now.get(id) != Some(&*route));
+    assert!(operations.is_empty(), "operations were renamed or moved: {operations:#?}");
 }
 
 /// The method and path of each operation, by its `operationId`.

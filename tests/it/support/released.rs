@@ -17,10 +17,6 @@ use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, bin, eventually};
 use crate::support::files::project;
 
-/// The first release.
-pub const FIRST: &str = "7496736";
-/// The second release, which renamed most operations of the first one. Since then, operations keep their names.
-pub const SECOND: &str = "7534562";
 /// The first release with secret votes and with orders to erase texts.
 pub const THIRD: &str = "9009866";
 /// The first release with elections of several seats, drafts, signers, quantum-safe proofs and mirrors.
@@ -29,7 +25,9 @@ pub const FOURTH: &str = "f2c475c";
 pub const FIFTH: &str = "8fd6057";
 /// The first release with backups in one file, and in which a majority of those present is more than half.
 pub const SIXTH: &str = "bd287e7";
-const COMMITS: [&str; 6] = [FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH];
+/// The newest release. Only its programs must keep working.
+pub const NEWEST: &str = "cc88a75";
+const COMMITS: [&str; 7] = ["7496736", "7534562", THIRD, FOURTH, FIFTH, SIXTH, NEWEST];
 
 /// The folder with the data of a released version.
 pub struct Release(pub PathBuf);
@@ -129,7 +127,7 @@ impl ReleasedCluster {
 
     /// Unpacks the four nodes of the newest release, without starting them.
     pub fn newest() -> Self {
-        Self::stopped(Release::of(SIXTH))
+        Self::stopped(Release::of(NEWEST))
     }
 
     /// Starts the four nodes from their data folders.
@@ -178,7 +176,7 @@ impl ReleasedCluster {
             (is_newest(&status) || status["level"]["rises_in_s"].is_u64()).then_some(status)
         })
         .await;
-        for _ in status["level"]["number"].as_u64().unwrap()..u64::from(Level::LATEST.number()) {
+        if !is_newest(&status) {
             self.run(&["cluster", "level", "raise"]);
         }
         eventually("the cluster is at the newest level", async || self.cluster.status(1).await.filter(is_newest)).await;

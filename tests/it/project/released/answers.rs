@@ -108,6 +108,13 @@ pub const TIME: &[AllowedChange] = &[
     ),
 ];
 
+/// Old data rises to level 9 before it is served.
+pub const RAISE: &[AllowedChange] = &[
+    (AllowedDifference::To(|now| now == 9), &["status/level/number"]),
+    // These policies have newer defaults at that level.
+    (AllowedDifference::Appended, &["status/level/older_policies"]),
+];
+
 /// Version 0.5.0 counted abstentions in a majority of those present, but said that it did not.
 pub const CORRECTED: &[AllowedChange] = &[(
     AllowedDifference::To(|now| now == true),
@@ -126,7 +133,7 @@ pub const RESTORE_OF_FOURTH: &[AllowedChange] = &[
     // The majority of the standing vote must last anew, since ballots may be lost.
     (
         AllowedDifference::To(Value::is_string),
-        &["proposals/prop_31/passing_since", "proposals/proposals/5/passing_since"],
+        &["proposals/prop_31/passing_since", "proposals/proposals/**/passing_since"],
     ),
     // A snapshot has no shares, so the open secret vote must be repeated, and the signer loses its key.
     (AllowedDifference::To(|now| now == "void"), &["proposals/prop_27/secret_round/stage"]),
@@ -152,11 +159,14 @@ pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
     (AllowedDifference::To(Value::is_null), &["signers/jump/joint_key", "signers/jump/public_key"]),
 ];
 
-/// The standing vote has another place in the list of each of these releases.
-pub const STANDING_VOTE_OF_FIFTH: &[AllowedChange] =
-    &[(AllowedDifference::To(Value::is_string), &["proposals/proposals/26/passing_since"])];
-pub const STANDING_VOTE_OF_SIXTH: &[AllowedChange] =
-    &[(AllowedDifference::To(Value::is_string), &["proposals/proposals/31/passing_since"])];
+/// Version 0.7.0 had a second list for the policy of panels. Today, one list has all policies by their names.
+pub fn join_policies(answer: &mut Value) {
+    if let Some(Value::Array(more)) = answer.as_object_mut().and_then(|it| it.remove("record_policies")) {
+        let policies = answer["policies"].as_array_mut().unwrap();
+        policies.extend(more);
+        policies.sort_by_key(|policy| policy["name"].to_string());
+    }
+}
 
 /// Returns true if a proposal with this status can get another one without anybody's action.
 fn is_on_its_way(status: &Value) -> bool {

@@ -58,7 +58,7 @@ impl ReleasedCluster {
         assert_eq!(self.json_as("ben", &show)["text"], "Buy four benches.");
 
         self.assert_same_output("shared.json", &["shared", "list"]);
-        let value = |name| self.json_as("ada", &["shared", "get", name])["value"].take();
+        let value = |name| self.json_as("ada", &["shared", "show", name])["value"].take();
         assert_eq!(value("limits"), json!({"batch": 20}));
         assert_eq!(value("online"), json!(["ada"]));
         assert_eq!(value("requests"), 3);
@@ -77,11 +77,11 @@ impl ReleasedCluster {
     /// Returns the id of the new request.
     fn sign_with_the_old_key(&self) -> String {
         self.assert_same_output("signer.jwk", &["signer", "key", "deploy"]);
-        let token = |request| self.run_as("ada", &["seal", "--resume", request]);
+        let token = |request| self.run_as("ada", &["signer", "request", "--resume", request]);
         assert_eq!(token(SIGNED_REQUEST), self.release.read("signer.jwt"));
 
         let action = json!({"release": "1.5"});
-        let seal = ["seal", "deploy", "--detach", "--action", &action.to_string()];
+        let seal = ["signer", "request", "deploy", "--detach", "--action", &action.to_string()];
         let request = self.run_as("ada", &seal).trim().to_owned();
         for approver in ["ben", "cyd"] {
             self.run_as(approver, &["approvals", "approve", &request, "--yes"]);

@@ -84,9 +84,9 @@ impl ReleasedCluster {
         let [ida, lea, max] = ["ida", "lea", "max"].map(|name| self.release.club_member(name));
         let meeting = self.release.meeting_of("prop_47");
         for member in [&ida, &lea, &max] {
-            self.run_as(member, &["act", "attend", &meeting]);
+            self.run_as(member, &["meeting", "attend", &meeting]);
         }
-        self.run_as(&ida, &["act", "open-vote", &meeting, "prop_47"]);
+        self.run_as(&ida, &["meeting", "open-vote", &meeting, "prop_47"]);
         for (member, answer) in [(&ida, "for"), (&lea, "for"), (&max, "against")] {
             self.vote(member, "prop_47", answer);
         }
@@ -181,7 +181,7 @@ fn a_node_that_waits_for_its_files_keeps_its_keys() {
     for release in Release::since(FIFTH) {
         let folder = release.unpack("nodes.tar.xz", &["c/waiting-node"]);
         let node = format!("{}/c/waiting-node", folder.path().display());
-        assert_eq!(aegis_ok(&["folder", "keys", "--dir", &node]), release.read("node-keys.json"));
+        assert_eq!(aegis_ok(&["cluster", "folder", "keys", "--dir", &node]), release.read("node-keys.json"));
     }
 }
 

@@ -47,10 +47,11 @@ impl ReleasedCluster {
         .await;
         let mut lost = Vec::new();
         let corrected = if release.is(FIFTH) { answers::CORRECTED } else { &[] };
-        let changes = &[changes, &[corrected]].concat();
+        let changes = &[changes, &[corrected, answers::RAISE]].concat();
         let answers = release.answers();
         assert!(answers.len() > 100, "{}", answers.len());
-        for (path, then) in answers {
+        for (path, mut then) in answers {
+            answers::join_policies(&mut then);
             let now = cluster.http.get(cluster.url(1, &format!("/{path}")));
             let now: Value = now.send().await.unwrap().json().await.unwrap();
             let place = path.split('?').next().unwrap();
@@ -76,7 +77,7 @@ impl ReleasedCluster {
     }
 
     /// Checks that an agent of the release can decide a proposal with its old key, and that the committee certifies it.
-    fn goes_on(&self) {
+    pub(super) fn goes_on(&self) {
         let propose = ["propose", "--quiet", "--open", "--title", "Later"];
         let proposal = self.run(&[&propose[..], &["--electorate", "ben"]].concat());
         self.vote("ben", proposal.trim(), "for");
@@ -173,18 +174,14 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
         if released.release.is_at_least(FOURTH) {
             let mut changes = vec![RESTORE_OF_FOURTH, RESTORE, TIME];
             if released.release.is_at_least(FIFTH) {
-                let standing = if released.release.is(FIFTH) {
-                    answers::STANDING_VOTE_OF_FIFTH
-                } else {
-                    answers::STANDING_VOTE_OF_SIXTH
-                };
-                changes.splice(0..0, [standing, RESTORE_OF_FIFTH]);
+                changes.insert(0, RESTORE_OF_FIFTH);
             }
             released.assert_same_answers(&changes).await;
             released.continue_draft_and_shared_state();
         } else {
             released.assert_same_answers(&[RESTORE, TIME]).await;
         }
+        released.assert_new_votes_have_safeguards().await;
     }
 }
 
