@@ -63,10 +63,6 @@ test-all: test-deps mdbook ## Run all tests, also those that need root or a brow
 test-rest: test-deps mdbook ## Run the tests that `make test` leaves out
 	@tests/run.py rest
 
-.PHONY: test-levels
-test-levels: deps ## Run the tests of the ledger and the API at each released level
-	for level in 1 2 5 6 7 8; do AEGIS_TEST_LEVEL=$$level scripts/cargo test $(DEV) --test ledger --test api --test fronts; done
-
 .PHONY: frameworks-test
 frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and LangGraph in the real frameworks
 	@scripts/deps python3-venv node_modules
@@ -115,8 +111,10 @@ coalitions: deps ## Search 5,000 histories for a way in which a dishonest minori
 .PHONY: upgrade-test
 upgrade-test: test-deps ## Upgrade a cluster from the version FROM=<commit> under load, downgrade it, and upgrade it again
 	@[ -n "$(FROM)" ] || { echo 'usage: make upgrade-test FROM=<commit>' >&2; exit 2; }
-	older=$$(scripts/older-binary "$(FROM)"); AEGIS_OLDER_BINARY=$$older tests/run.py all --crate=aegis \
-	    --names="upgrade:: erasures:: backups::freshness:: enrolment::released_versions"
+	AEGIS_OLDER_BINARY=$$(scripts/older-binary "$(FROM)"); export AEGIS_OLDER_BINARY; \
+	scripts/cargo test $(DEV) --test rest -- --ignored upgrade::; \
+	tests/run.py all --crate=aegis \
+	    --names="upgrade:: erasures:: backups::freshness:: enrolment::released_versions board_elections:: standing::"
 
 ##@ Develop
 .PHONY: build
@@ -244,7 +242,7 @@ soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each
 .PHONY: life
 life: release ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run
 	@scripts/deps faketime iptables kill ssh xz
-	older=$$(scripts/older-binary bd287e7); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
+	older=$$(scripts/older-binary cc88a75); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
 	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
 	    scripts/cargo test $(DEV) --test rest -- life:: --nocapture
 

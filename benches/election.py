@@ -53,7 +53,7 @@ def longest_pause(url: str, importing: Future[str]) -> float:
 def measure(cluster: Cluster, path: pathlib.Path, seats: int) -> None:
     term = status(cluster.urls[0])["term"]
     with ThreadPoolExecutor(len(cluster.urls) + 1) as pool:
-        importing = pool.submit(aegis, cluster, "--timeout", 300, "import", "election", path,
+        importing = pool.submit(aegis, cluster, "--timeout", 300, "election", "import", path,
                                 "--method", "ranked-choice", "--seats", seats, "--period", "12h")
         pauses = list(pool.map(lambda url: longest_pause(url, importing), cluster.urls))
         importing.result()

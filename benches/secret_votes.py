@@ -62,7 +62,7 @@ def delays(cluster: Cluster, seconds: int) -> list[list[str]]:
 
 
 def measure(cluster: Cluster, args: argparse.Namespace) -> None:
-    aegis(cluster, "act", "allow-secret-votes")
+    aegis(cluster, "policy", "allow-secret-votes")
     print(cluster.binary + "\n")
     table(["vote", "ballots", "casting, s", "last ballot to certificate, s", "CPU of all nodes, ms each",
            "bytes of a request", "bundle, MB", "verifying it, s", "its CPU, s"],

@@ -25,7 +25,7 @@ def give_reasons(cluster: Cluster) -> None:
 
 def train(cluster: Cluster, has_committee: bool) -> None:
     if has_committee:
-        aegis(cluster, "act", "allow-secret-votes")
+        aegis(cluster, "policy", "allow-secret-votes")
         cast(prepare(cluster, 200, is_secret=True))
         cluster.rest()
     aegis(cluster, "bench", "--connections", "1,16,256", "--duration", 3, "--ballots", 45_000)

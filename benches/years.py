@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 """Compares a small space in an old cluster with the same space in an otherwise empty one.
 
-    benches/years.py [--binary AEGIS] [--ballots 100000,1000000] [--level 7] [--keep FOLDER]
+    benches/years.py [--binary AEGIS] [--ballots 100000,1000000] [--keep FOLDER]
 
 Run `make release` and install faketime first. Each cluster has one node. The small space is the oldest. An old
 cluster also has a private space for each 5,000 ballots, with 100 members and 50 decisions; every tenth ballot has
 a reason of 200 bytes. It is built with a clock that is 60 days behind, so its decisions are final when it is
 measured. With --keep, a later run uses the same clusters. The output is a Markdown table of medians, with their
-ratios to the empty cluster. Without --level, it also has the costs of an erasure and of retention.
+ratios to the empty cluster. It also has the costs of an erasure and of retention.
 """
 
 import argparse
@@ -116,9 +116,9 @@ def clock(days: int) -> dict[str, str]:
             "FAKETIME_FORCE_MONOTONIC_FIX": "0"}
 
 
-def build(folder: pathlib.Path, binary: str, port: int, ballots: int, env: dict[str, str]) -> None:
+def build(folder: pathlib.Path, binary: str, port: int, ballots: int) -> None:
     """Creates a cluster, and saves the credentials of the small space beside it."""
-    cluster = Cluster(folder, binary, port, ["--nodes", "1"], {**env, **clock(-AGE_DAYS)})
+    cluster = Cluster(folder, binary, port, ["--nodes", "1"], clock(-AGE_DAYS))
     try:
         small = Space.create(cluster, "small", SMALL_MEMBERS, AGE_DAYS * 86_400)
         for _ in range(SMALL_DECISIONS):
@@ -129,7 +129,7 @@ def build(folder: pathlib.Path, binary: str, port: int, ballots: int, env: dict[
                 space.decide()
     finally:
         cluster.stop()
-    cluster = Cluster(folder, binary, port, [], env)
+    cluster = Cluster(folder, binary, port, [], {})
     cluster.rest()
     cluster.stop()
     keys = {agent: key.to_pem() for agent, key in small.keys.items()}
@@ -223,22 +223,20 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--binary", default=default_binary())
     parser.add_argument("--ballots", default="100000,1000000")
-    parser.add_argument("--level")
     parser.add_argument("--keep", type=pathlib.Path)
     args = parser.parse_args()
     sizes = [0, *map(int, args.ballots.split(","))]
-    env = {f"AEGIS__CLUSTER__{key}": args.level for key in ("LEVEL", "LEVEL_MAX") if args.level}
     print(f"{state_of_things()}\n", flush=True)
     with contextlib.ExitStack() as stack:
         root = args.keep or pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="aegis-years-")))
-        folders = [root / f"{args.level or 'newest'}-{number}-{size}" for number, size in enumerate(sizes)]
+        folders = [root / f"{number}-{size}" for number, size in enumerate(sizes)]
         for number, (folder, size) in enumerate(zip(folders, sizes)):
             if not (folder / "small.json").exists():
                 folder.mkdir(mode=0o700, parents=True)
-                build(folder, args.binary, PORT + 10 * number, size, env)
+                build(folder, args.binary, PORT + 10 * number, size)
         clusters, spaces, columns = [], [], []
         for number, folder in enumerate(folders):
-            clusters.append(Cluster(folder, args.binary, PORT + 10 * number, [], env))
+            clusters.append(Cluster(folder, args.binary, PORT + 10 * number, [], {}))
             stack.callback(clusters[-1].stop)
             columns.append(of_node(clusters[-1]))
             saved = json.loads((folder / "small.json").read_text())
@@ -251,7 +249,7 @@ def main() -> None:
         sizes_on_disk = list(map(stored_bytes, clusters))
         for number, (cluster, folder, column) in enumerate(zip(clusters, folders, columns)):
             cluster.stop()
-            column.update({} if args.level else of_deletions(folder, args.binary, PORT + 10 * number))
+            column.update(of_deletions(folder, args.binary, PORT + 10 * number))
         rows = [[name, f"{empty:,.1f}", *(f"{old[name]:,.1f} ({old[name] / empty:.2f})" for old in columns[1:])]
                 for name, empty in columns[0].items()]
         for name, (empty, *olds) in zip(["tables", "snapshot"], zip(*sizes_on_disk)):

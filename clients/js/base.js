@@ -23,7 +23,7 @@ const ANSWER_S = 15;
 const AWAY = 0;
 // With these statuses a node did nothing, or does not know whether it did. Another node may serve.
 const AGAIN = [AWAY, 429, 500, 502, 503, 504, 507];
-// Proxies and older nodes do not say whether a write may take effect. After these statuses it may.
+// Proxies do not say whether a write may take effect. After these statuses it may.
 const IN_DOUBT = [500, 502, 504];
 // With these error codes Node.js says that no request was sent. Browsers do not say so.
 const UNSENT = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'ENOTFOUND', 'EAI_AGAIN', 'UND_ERR_CONNECT_TIMEOUT'];
@@ -34,14 +34,6 @@ const SIDES = ['for', 'against', 'abstain', 'approve', 'reject'];
  * @type {Record<string, string>}
  */
 const SEVERAL = { approval: 'approvals', budget: 'approvals', ranked_choice: 'ranking', condorcet: 'ranking' };
-// The threshold of `confidence_weighted` if the author sets none, and the last round that needs a threshold.
-const CONFIDENCE_THRESHOLD = 0.67;
-const THRESHOLD_ROUNDS_MAX = 3;
-// The first level of a cluster that knows seats and the other settings of the count.
-const COUNTING_LEVEL = 6;
-// With `confidence_weighted`, a vote costs reputation if its reason is shorter; so does certainty with the second.
-const REASON_CHARS_MIN = 20;
-const SURE_REASON_CHARS_MIN = 50;
 // An erased document has this member, and no longer has the digest that was certified.
 const ERASED_TITLE = '"title":"(erased)"';
 
@@ -59,7 +51,8 @@ export const NO_COMMITTEE = "this cluster has no committee, so nothing proves it
 
 /**
  * A proposal or an approval that was read. A vote applies to exactly this text and these terms.
- * @typedef {{ id: string, document: Members, terms: Members, ballot: Members, salts?: boolean }} Proposal
+ * @typedef {{ id: string, document: Members, terms: Members, ballot: Members, salts?: boolean,
+ *   reasonChars?: { min: number, min_if_sure: number } }} Proposal
  */
 
 /**
@@ -113,6 +106,19 @@ const drawSalt = () => toHex(crypto.getRandomValues(new Uint8Array(16)));
 const salted = (reason) => `salt:${drawSalt()}\n${reason}`;
 
 /**
+ * Adds the fields that a document lacks. A node may name a threshold only where the ledger refuses a low one.
+ * @param {string} text
+ * @param {Members} needs
+ */
+function withNeeds(text, needs) {
+  const document = JSON.parse(text);
+  const isProtected = (document.category ?? 'standard') !== 'standard';
+  const fields = isProtected ? ['max_rounds', 'consensus_threshold'] : ['max_rounds'];
+  const added = fields.filter((field) => field in needs).map((field) => [field, document[field] ?? needs[field]]);
+  return added.length ? canonical({ ...document, ...Object.fromEntries(added) }) : text;
+}
+
+/**
  * Adds what a tier needs to a document. The author's choices stay, and no number of approvals is lowered.
  * @param {string} text
  * @param {Members} needs
@@ -137,7 +143,7 @@ function withTier(text, { category, absent, need }) {
 }
 
 /**
- * Replaces the salt of a document with that of an earlier proposal. Older clients added none.
+ * Replaces the salt of a document with that of an earlier proposal, which may have none.
  * @param {Members} earlier
  * @param {string} document
  */
@@ -220,7 +226,7 @@ export class BaseClient {
    */
   async read(proposal) {
     const voting = await this.#voting(proposal);
-    const { document, terms, ballot, salts_reasons: salts } = voting;
+    const { document, terms, ballot, salts_reasons: salts, reason_chars: reasonChars } = voting;
     const digest = await votingDigest(document, terms);
     const isHere = !this.genesis || ballot.aud === await this._id();
     // A dishonest node could hide that a vote is secret, to get a ballot that it can read.
@@ -236,7 +242,7 @@ export class BaseClient {
       const seats = await this.#seats(certificate.id.epoch);
       await checkJointKey(certificate, terms.joint_key, ballot.aud, seats);
     }
-    return { id: proposal, document: JSON.parse(document), terms, ballot, salts };
+    return { id: proposal, document: JSON.parse(document), terms, ballot, salts, reasonChars };
   }
 
   /**
@@ -246,8 +252,8 @@ export class BaseClient {
    */
   async policy(category = 'standard') {
     const chosen = (await this._space())?.policies[category];
-    const { policies, record_policies: byRecord = [] } = await this.get('/policies');
-    return [...policies, ...byRecord].find(({ name, categories }) => (chosen ? name === chosen : categories.includes(category)));
+    const { policies } = /** @type {{ policies: Members[] }} */ (await this.get('/policies'));
+    return policies.find(({ name, categories }) => (chosen ? name === chosen : categories.includes(category)));
   }
 
   /**
@@ -310,8 +316,8 @@ export class BaseClient {
    *
    * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
    * depending on the method (options with the same rank are in an array of their own); or the credits for each
-   * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
-   * reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or 0.99 in that case.
+   * option. With the method `confidence_weighted`, a vote costs reputation if its `reason` is shorter than the
+   * proposal's `reasonChars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
    * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
    * @overload
    * @param {Proposal} proposal
@@ -360,11 +366,11 @@ export class BaseClient {
     if (secret) {
       throw new Mismatch(`the node shows ${proposal.id} as an open vote, so nothing was signed`);
     }
-    const isWeighed = proposal.terms.method === 'confidence_weighted';
+    const needed = proposal.reasonChars;
     const { length } = [...(reason ?? '').trim()];
-    const confidence = given ?? (isWeighed && length < SURE_REASON_CHARS_MIN ? 0.99 : 1);
-    if (isWeighed && length < REASON_CHARS_MIN) {
-      console.warn(`in this vote, a reason below ${REASON_CHARS_MIN} characters costs reputation`);
+    const confidence = given ?? (needed && length < needed.min_if_sure ? 0.99 : 1);
+    if (needed && length < needed.min) {
+      console.warn(`in this vote, a reason below ${needed.min} characters costs reputation`);
     }
     const several = SEVERAL[proposal.terms.method];
     const said = typeof answer === 'string' && !SIDES.includes(answer) && several ? [answer] : answer;
@@ -405,9 +411,9 @@ export class BaseClient {
    *
    * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
    *
-   * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
-   * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
-   * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
+   * With the method `confidence_weighted`, the node may ask for a `consensus_threshold` and `max_rounds` that keep the
+   * threshold in every round. If the amount is in a tier, it may ask for a `category` and the setting `absent`. This adds
+   * them, unless the document has them or `exact` is set.
    * @param {Members} document
    * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
    * @returns {Promise<string>}
@@ -419,18 +425,13 @@ export class BaseClient {
     const metadata = review.length ? { ...document.metadata, review: Object.fromEntries(review) } : document.metadata;
     const given = { seats, choose, complete, tie, threshold, absent, hold_s: holdS };
     const chosen = Object.entries(given).filter(([, value]) => value !== undefined);
-    // The oldest clusters would ignore these settings.
-    if (chosen.length && !((await this.get('/status')).level?.number >= COUNTING_LEVEL)) {
-      throw new RangeError(`for ${chosen.map(([setting]) => setting).join(', ')}, the cluster must be at level ${COUNTING_LEVEL} or later`);
-    }
     const aegis = { ...metadata?.aegis, ...Object.fromEntries(chosen), ...(secret && { results: 'secret' }) };
     const written = secret || chosen.length ? { ...metadata, aegis } : metadata;
     const asked = written ? { ...document, metadata: written } : document;
     const zoned = typeof metadata?.aegis?.time_zone === 'string' ? withZoneOffsets(asked) : asked;
-    const completed = await this.#withThreshold(zoned);
     return exact
-      ? this._propose('/proposals', await this._written(completed), name)
-      : (await this._proposeInTier('/proposals', completed, name)).id;
+      ? this._propose('/proposals', await this._written(zoned), name)
+      : (await this._proposeInTier('/proposals', zoned, name)).id;
   }
 
   /**
@@ -556,36 +557,6 @@ export class BaseClient {
   }
 
   /**
-   * Adds the threshold that the category needs, and leaves out the rounds without a threshold.
-   * @param {Members} document
-   */
-  async #withThreshold(document) {
-    const category = document.category ?? 'standard';
-    const isProtected = category !== 'standard';
-    const hasThreshold = Boolean(document.consensus_threshold ?? document.metadata?.aegis?.threshold);
-    if (document.method !== 'confidence_weighted' || !(isProtected || hasThreshold)) {
-      return document;
-    }
-    const policy = await this.policy(category);
-    if (!policy) {
-      return document;
-    }
-    const needed = { ...document };
-    const isOtherMethod = policy.method !== 'confidence_weighted';
-    const [numerator, denominator = 1] = String(policy.threshold).split('/');
-    if (isOtherMethod && !hasThreshold && Number(numerator) / Number(denominator) > CONFIDENCE_THRESHOLD) {
-      needed.consensus_threshold = policy.threshold;
-    }
-    const hasManyRounds = policy.max_rounds > THRESHOLD_ROUNDS_MAX;
-    const keepsOwn = hasThreshold && !(isProtected && policy.arbiter);
-    const keepsPolicys = isProtected && isOtherMethod && !hasManyRounds;
-    if (keepsPolicys || (keepsOwn && (isOtherMethod || hasManyRounds))) {
-      needed.max_rounds ??= THRESHOLD_ROUNDS_MAX;
-    }
-    return needed;
-  }
-
-  /**
    * Submits a document. If the cluster says that its tier needs more, adds that and submits it again.
    * @param {string} path
    * @param {Members} members
@@ -597,13 +568,33 @@ export class BaseClient {
   async _proposeInTier(path, members, name, finds = true) {
     const document = await this._written(members);
     try {
-      return { id: await this._propose(path, document, name, finds), document };
+      return await this.#proposeCompleted(path, document, name, finds);
     } catch (error) {
       const raised = error instanceof Refused ? withTier(document, error.problem.tier?.needs ?? {}) : document;
       if (raised === document) {
         throw error;
       }
-      return { id: await this._propose(path, raised, name && await sha256(`${name}/tier`), finds), document: raised };
+      return this.#proposeCompleted(path, raised, name && await sha256(`${name}/tier`), finds);
+    }
+  }
+
+  /**
+   * Submits a document. If the node says that it lacks fields, adds them and submits it again.
+   * @param {string} path
+   * @param {string} document
+   * @param {string} name
+   * @param {boolean} finds
+   * @returns {Promise<Asked>}
+   */
+  async #proposeCompleted(path, document, name, finds) {
+    try {
+      return { id: await this._propose(path, document, name, finds), document };
+    } catch (error) {
+      const completed = error instanceof Refused ? withNeeds(document, error.problem.needs ?? {}) : document;
+      if (completed === document) {
+        throw error;
+      }
+      return { id: await this._propose(path, completed, name, finds), document: completed };
     }
   }
 
@@ -729,7 +720,7 @@ export class BaseClient {
   }
 
   /**
-   * Reads what a voter needs. Nodes have another path for secret votes, since older clients cannot encrypt.
+   * Reads what a voter needs. Secret votes have a path of their own.
    * @param {string} proposal
    */
   async #voting(proposal) {
@@ -774,16 +765,7 @@ export class BaseClient {
         found.push(certificate);
       }
     }
-    if (found.length) {
-      return found;
-    }
-    // Nodes of version 0.3 and older do not send these certificates with the committee.
-    for await (const change of this.each('/proposals?type=configuration_change', 'proposals')) {
-      if (change.certified) {
-        found.push(await this._read(pathOf(change.proposal_id, 'certificate')));
-      }
-    }
-    return found.filter((certificate) => 'next_committee' in agreed(certificate).statement);
+    return found;
   }
 
   // Sending requests

@@ -138,23 +138,15 @@ export class Client extends BaseClient {
       type: 'approval', author: this.agent, limit: name ? '1' : '200', ...(name && { name }),
       ...(name && lookbackS < Infinity && { within_s: `${Math.ceil(lookbackS)}` }),
     });
-    try {
-      for await (const found of this.each(`/proposals?${`${query}`.replaceAll('+', '%20')}`, 'proposals')) {
-        if (now() - Date.parse(found.created_at) / 1000 > lookbackS) {
-          break;
-        }
-        if (typeof found.metadata?.name === 'string' && await fits(found)) {
-          return found;
-        }
+    for await (const found of this.each(`/proposals?${`${query}`.replaceAll('+', '%20')}`, 'proposals')) {
+      if (now() - Date.parse(found.created_at) / 1000 > lookbackS) {
+        break;
       }
-      return undefined;
-    } catch (error) {
-      // Older nodes cannot search.
-      if (name && error instanceof Refused && error.code === 'invalid_query') {
-        return this.newestRequest(fits, lookbackS);
+      if (typeof found.metadata?.name === 'string' && await fits(found)) {
+        return found;
       }
-      throw error;
     }
+    return undefined;
   }
 
   /**

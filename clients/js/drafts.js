@@ -349,7 +349,7 @@ export class SharedState {
    * @param {unknown} value
    */
   async set(name, value) {
-    // With this time, the write never replaces a later one if it is sent again. Older nodes give none.
+    // With this time, the write never replaces a later one if it is sent again. A new register has none.
     const { write_time_ms: time } = await this.#member.get(sharedPathOf(name));
     return this.#change(name, { set: value, ...(time !== undefined && { time_ms: time }) });
   }

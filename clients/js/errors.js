@@ -89,7 +89,6 @@ export class NotApproved extends AegisError {
 
   /** @param {Record<string, any>} approval */
   constructor(approval) {
-    // Absent in answers of older nodes.
     const reasons = approval.reasons ?? {};
     const named = (approval.refused_by ?? []).map((/** @type {string} */ who) => (reasons[who] ? `${who} (${reasons[who]})` : who));
     const [refused, silent] = [named, approval.awaits ?? []].map((who) => who.join(', '));

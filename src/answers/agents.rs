@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Jwk, Kid, UncheckedJwk};
 use aegis_ledger::{
-    AgentId, AgentReceipt, AgentRecord, Archive, ArchiveError, ConductRecord, CoreRecord, LedgerTime, Level, Name,
-    NextDeciders, Ppb, Report, Role, Standing, TrackRecord, query,
+    AgentId, AgentReceipt, AgentRecord, Archive, ArchiveError, ConductRecord, LedgerTime, Name, NextDeciders, Ppb,
+    Report, Role, Standing, TrackRecord, query,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -308,8 +308,7 @@ pub struct Deciders {
     /// Keys that other people added to deciders. Signatures with these keys do not count for the cluster's decisions
     /// yet.
     pub new_keys: Vec<NewKeyOfDecider>,
-    /// Once the cluster reaches this level, agents that join the space `default` later cannot vote on these decisions.
-    /// Null if the cluster has reached the level, or has no other spaces.
+    /// Always null.
     pub restricted_from_level: Option<u32>,
     /// Whether too few agents can vote, so that no such decision can be proposed.
     #[serde(default)]
@@ -356,10 +355,9 @@ pub struct NewKeyOfDecider {
 }
 
 impl Deciders {
-    pub fn read(archive: &dyn Archive, core: &CoreRecord) -> Result<Self, ArchiveError> {
+    pub fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let record = query::deciders(archive)?;
         let new_keys = query::new_keys_of_deciders(archive, &record)?.into_iter();
-        let is_restricted_later = !core.level.has_deciders() && core.spaces > 0;
         Ok(Self {
             decided_by: match (&record.named, record.residents) {
                 (Some(_), _) => DecidedBy::Deciders.into(),
@@ -372,7 +370,7 @@ impl Deciders {
                 .map(|(agent_id, kid, from)| NewKeyOfDecider { agent_id, kid, counts_from: Time(from) })
                 .collect(),
             are_missing: query::deciders_are_missing(archive, &record)?,
-            restricted_from_level: is_restricted_later.then_some(Level::first(Level::has_deciders).number()),
+            restricted_from_level: None,
             next: record.next.map(AnnouncedDeciders::from),
         })
     }

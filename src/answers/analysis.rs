@@ -32,9 +32,9 @@ pub struct ComparedVoters {
     pub proposals: usize,
     /// Agents with fewer ballots are left out.
     pub min_answers: u32,
-    /// If there are more agents than this, a random sample is compared. Older nodes refuse this parameter.
+    /// If there are more agents than this, a random sample is compared.
     pub voters: Option<u32>,
-    /// The seed of the sample. Older nodes refuse this parameter.
+    /// The seed of the sample.
     pub seed: Option<u32>,
 }
 

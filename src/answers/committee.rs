@@ -133,10 +133,10 @@ pub struct CommitteeStatus {
     pub certified: u64,
     /// The number of closings that still wait for a certificate.
     pub uncertified: u64,
-    /// The number of the last closing that has a certificate. Null if there is none, and for older nodes.
+    /// The number of the last closing that has a certificate. Null if there is none.
     #[serde(default)]
     pub newest_certified: Option<u64>,
-    /// The number of the first closing that a committee certifies. Earlier ones get no certificate. Null for older nodes.
+    /// The number of the first closing that a committee certifies. Earlier ones get no certificate.
     #[serde(default)]
     pub certified_from: Option<u64>,
     /// True if this node knows that its tables do not have the history that the committee has signed.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use aegis_ledger::{
     AgentId, AppealDecision, AppealRecord, Category, DelegationRecord, DelegationScope, EffectivenessRecord, Elector,
-    EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, PowerSource, Principal, ProposalNo,
-    ReportWeights, Scalar, SettingRecord, Standing, VoteId,
+    EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, ReportWeights, Scalar,
+    SettingRecord, Standing, VoteId,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
@@ -88,17 +88,16 @@ impl<'de> Deserialize<'de> for PolicyInForce {
 /// The policies in force.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct PolicyList {
-    /// The newest version of each policy, by name, except those in `record_policies`.
+    /// The newest version of each policy, by name.
     pub policies: Vec<PolicyInForce>,
-    /// The policies whose `power` is `record`, which clients before version 0.7 cannot read. Absent if there are none.
+    /// Only nodes of version 0.7.0 send this list. It has the policies whose `power` is `record`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub record_policies: Vec<PolicyInForce>,
 }
 
 impl FromIterator<PolicyInForce> for PolicyList {
     fn from_iter<I: IntoIterator<Item = PolicyInForce>>(all: I) -> Self {
-        let (record_policies, policies) = all.into_iter().partition(|it| it.policy.power == PowerSource::Record);
-        Self { policies, record_policies }
+        Self { policies: Vec::from_iter(all), record_policies: Vec::new() }
     }
 }
 

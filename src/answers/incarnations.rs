@@ -39,13 +39,8 @@ impl<'a> Incarnations<'a> {
         prefer(&|it| !self.is_ended(it));
         // A node that has missed a restore can acknowledge nothing by itself.
         prefer(&|it| self.0[&it].iter().any(|status| status.leader.is_some()));
-        // A single node may lie. But the nodes of an older version cannot refute its statement.
-        let is_unrefuted = |it| {
-            self.statements(it)
-                .flat_map(|it| it.ended)
-                .any(|old| self.0.contains_key(&old) && self.judges(old).is_empty())
-        };
-        prefer(&|it| self.0[&it].len() > 1 || is_unrefuted(it));
+        // A single node may lie.
+        prefer(&|it| self.0[&it].len() > 1);
         left
     }
 

@@ -50,7 +50,7 @@ pub use aegis_crypto::json::digits::rounded_number;
 pub use batch::ItemRefused;
 pub use numbers::exact_json;
 pub use path::{ApiPath, BASE, PAGE_ITEMS_MAX, Page, Raw, Target};
-pub use problem::ProblemDocument;
+pub use problem::{DocumentNeeds, ProblemDocument};
 pub use remedy::{RemedyCommand, quoted};
 pub use text::plain;
 pub use values::{Decimal, Extensible, Text, Time};

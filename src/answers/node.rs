@@ -27,7 +27,6 @@ pub const DOCS_INDEX: ApiPath<Raw> = ApiPath::new("/docs/");
 pub const DOCS_FILE: ApiPath<Raw> = ApiPath::new("/docs/{file}");
 
 /// The state of a node and its cluster, as far as the node knows.
-// Older nodes do not send `ledger_time`, `disk_encryption`, `level` and `deciders`.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = Status)]
 pub struct ClusterStatus {
@@ -41,7 +40,7 @@ pub struct ClusterStatus {
     /// The signed statement with which a restore has ended earlier incarnations. Absent if the node has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub succession: Option<String>,
-    /// The public keys of the node's certificate authorities, which verify such a statement. Absent for older nodes.
+    /// The public keys of the node's certificate authorities, which verify such a statement.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub authority_keys: Vec<String>,
     /// The URL at which clients reach the cluster, or null if its operator has not set one.
@@ -72,7 +71,7 @@ pub struct ClusterStatus {
     pub ledger_time: Option<Time>,
     /// The members of the cluster.
     pub members: Vec<Member>,
-    /// The numbers of the nodes that were members before. Absent in answers of older nodes.
+    /// The numbers of the nodes that were members before.
     #[serde(default)]
     pub removed_members: Option<Vec<NodeNumber>>,
     /// The number of proposals in each status.
@@ -101,7 +100,7 @@ pub struct ClusterStatus {
 }
 
 impl ClusterStatus {
-    /// Returns the cluster's level. Fails if the node is too old to report it.
+    /// Returns the cluster's level. Fails if the answer lacks it.
     pub fn level(&self) -> Result<&LevelStatus, LevelUnknown> {
         self.level.as_ref().ok_or(LevelUnknown)
     }
@@ -150,10 +149,10 @@ pub struct Alarm {
     pub code: String,
     /// What is wrong and what to do.
     pub detail: String,
-    /// The remedy, with which `detail` ends. Null if it has no separate remedy. Absent in answers of older nodes.
+    /// The remedy, with which `detail` ends. Null if it has no separate remedy.
     #[serde(default)]
     pub remedy: Option<String>,
-    /// Since when the alarm has been raised. Absent in answers of older nodes.
+    /// Since when the alarm has been raised.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
     pub since: Option<Timestamp>,
@@ -209,23 +208,23 @@ pub struct NodeReading {
     pub name: String,
     /// The version of the node's program.
     pub version: String,
-    /// Whether the node's data folder is encrypted, as in its status. Null for older nodes.
+    /// Whether the node's data folder is encrypted, as in its status.
     pub disk_encryption: Option<String>,
     /// The alarms that the node has raised.
     pub alarms: Vec<Alarm>,
     /// The node's metrics about its machine and its settings, by name and labels.
     pub metrics: BTreeMap<String, f64>,
-    /// The index of the last entry in the node's log. Null for older nodes.
+    /// The index of the last entry in the node's log.
     #[serde(default)]
     pub last_index: Option<u64>,
-    /// The time on the node's clock. Null for older nodes.
+    /// The time on the node's clock.
     #[serde(default)]
     #[schema(value_type = Option<String>)]
     pub time: Option<Timestamp>,
     /// The numbers of the members that do not answer the node.
     #[serde(default)]
     pub silent_peers: Vec<u64>,
-    /// The number of the first member that has the same administrator's token as this one. Null for older nodes.
+    /// The number of the first member that has the same administrator's token as this one.
     #[serde(default)]
     pub same_token_as: Option<u64>,
     /// This is known only from the node's own status.

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use aegis_ledger::Ratio;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::text::plain;
 use crate::tiers::TierOfProposal;
-use crate::values::Time;
+use crate::values::{Text, Time};
 
 /// A problem document (RFC 9457): the answer to a request that failed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -65,10 +66,26 @@ pub struct ProblemDocument {
     /// proposal again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tier: Option<Box<TierOfProposal>>,
+    /// Only with `policy_violation`, if a signed proposal would not keep its threshold in every round. Add these fields to the
+    /// document, and sign it again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub needs: Option<Box<DocumentNeeds>>,
+}
+
+/// The fields that a proposal's document lacks.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct DocumentNeeds {
+    /// The threshold of the proposal's category, like `0.75` or `2/3`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub consensus_threshold: Option<Text<Ratio>>,
+    /// The last round in which the threshold holds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_rounds: Option<u32>,
 }
 
 impl ProblemDocument {
-    /// Whether the write that got this answer may take effect. Proxies and older nodes do not say so.
+    /// Whether the write that got this answer may take effect. Proxies do not say so.
     pub fn leaves_write_open(&self) -> bool {
         let guess = || matches!(self.status, 500 | 502 | 504) || self.reason.as_deref() == Some("ballot_held");
         self.may_take_effect.unwrap_or_else(guess)

@@ -372,7 +372,7 @@ pub struct ProposalState {
     pub passing_since: Option<Time>,
     /// Whether there is a certificate for the outcome.
     pub certified: bool,
-    /// The place of its last closing in the cluster's history. Absent while it has none, and for older nodes.
+    /// The place of its last closing in the cluster's history. Absent while it has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub closing: Option<ClosingPlace>,
     /// Present if a rule of retention has deleted the ballots.
@@ -564,6 +564,18 @@ pub struct Voting {
     #[serde(default)]
     #[schema(required = true)]
     pub salts_reasons: bool,
+    /// The lengths below which a reason costs the voter reputation. Absent if the method has no such rule.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reason_chars: Option<ReasonLengths>,
+}
+
+/// The shortest reasons that cost no reputation, in characters.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ReasonLengths {
+    /// The length for a ballot with a confidence between 0 and 1.
+    pub min: u64,
+    /// The length for a ballot with a confidence of 0 or 1.
+    pub min_if_sure: u64,
 }
 
 /// Everything that a voter needs in a secret vote. The ballot's `digest` follows from the document and the terms.

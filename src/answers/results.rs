@@ -49,7 +49,6 @@ pub struct ProposalResults {
     #[schema(required = true)]
     pub pending: bool,
     pub results: ResultFigures,
-    /// Absent in answers of older nodes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<VoteRule>,
     /// Absent unless the proposal has failed for lack of supporters.

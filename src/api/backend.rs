@@ -16,7 +16,9 @@ pub use aegis_answers::cluster::{
 pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::Drafting;
-use aegis_ledger::{Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, Ordinal, ReceivedBallot};
+use aegis_ledger::{
+    Answer, Archive, ArchiveError, Entry, Genesis, LedgerTime, Level, LogIndex, Ordinal, ReceivedBallot,
+};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
@@ -61,6 +63,9 @@ pub trait Backend: Send + Sync + 'static {
 
     /// The last log index that this node has applied.
     fn applied_index(&self) -> LogIndex;
+
+    /// The cluster's level, as far as this node has applied the log.
+    fn level(&self) -> Level;
 
     /// A cache of the signatures that this node has verified, so that they are not verified again when the entry is
     /// applied.

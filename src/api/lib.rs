@@ -36,4 +36,5 @@ pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};
 pub use routes::openapi;
 pub use service::forwarded::{CallerCheck, ClusterOperator};
+pub use service::levels::level_alarm;
 pub use settings::{ApiSettings, EventLimits, RateLimits};

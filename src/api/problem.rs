@@ -4,15 +4,15 @@ use std::borrow::Cow;
 use std::fmt;
 use std::time::Duration;
 
-use aegis_answers::{ProblemDocument, Time};
+use aegis_answers::{DocumentNeeds, ProblemDocument, Text, Time};
 use aegis_crypto::JsonError;
 use aegis_drafting::DraftingError;
 use aegis_drafts::DraftRefusal;
 use aegis_explain::ProblemReason;
 use aegis_http::{HttpRefusal, problem_document, status_of};
 use aegis_ledger::{
-    ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProblemCode, ProposalNo, ProposalRecord, Refusal,
-    Refused, RequiredTier,
+    ArchiveError, EventPosition, LedgerTime, LogIndex, ProblemCode, ProposalNo, ProposalRecord, Refusal, Refused,
+    RequiredTier, ThresholdNeeds,
 };
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
@@ -50,6 +50,7 @@ enum ProblemExtension {
     LedgerTime(LedgerTime),
     LeaderlessSeconds(u64),
     Tier(Box<RequiredTier>),
+    Needs(Box<DocumentNeeds>),
 }
 
 impl Problem {
@@ -134,6 +135,7 @@ impl Problem {
             Some(ProblemExtension::LedgerTime(time)) => body.ledger_time = Some(Time(*time)),
             Some(ProblemExtension::LeaderlessSeconds(seconds)) => body.leaderless_s = Some(*seconds),
             Some(ProblemExtension::Tier(tier)) => body.tier = Some(Box::new((**tier).clone().into())),
+            Some(ProblemExtension::Needs(needs)) => body.needs = Some(needs.clone()),
         }
         if let Some(reason) = self.reason.as_deref().cloned() {
             (body.reason, body.arguments) = (Some(reason.reason), reason.arguments);
@@ -222,23 +224,25 @@ impl Problem {
         }
     }
 
+    /// Refuses a signed document that would not keep its threshold, since only its author can add the fields.
+    pub(crate) fn lacks_threshold(needs: ThresholdNeeds) -> Self {
+        let threshold = needs.threshold.map(|it| format!("`consensus_threshold` {it}"));
+        let fields =
+            Vec::from_iter(threshold.into_iter().chain(needs.max_rounds.map(|it| format!("`max_rounds` {it}"))));
+        let detail = format!(
+            "with the method confidence_weighted, this proposal keeps its threshold only with {}; add that, and sign it again",
+            fields.join(" and ")
+        );
+        let needs = DocumentNeeds { consensus_threshold: needs.threshold.map(Text), max_rounds: needs.max_rounds };
+        Self {
+            extension: Some(ProblemExtension::Needs(Box::new(needs))),
+            ..Self::new(ProblemCode::PolicyViolation, detail)
+        }
+    }
+
     pub(crate) fn unknown_space(name: impl fmt::Display) -> Self {
         let detail = format!("there is no space {name}; GET /spaces lists the spaces that you may read");
         Self::new(ProblemCode::UnknownSpace, detail)
-    }
-
-    pub(crate) fn level_too_low(needed: Level, level: Level) -> Self {
-        let detail = if !Level::OFFERED.reaches(needed) {
-            format!(
-                "this needs level {needed}, which is in preparation. Only test clusters that are configured for it have it"
-            )
-        } else {
-            format!(
-                "this needs level {needed}, but the cluster is at level {level}, so some nodes may have a version that \
-             cannot read this. Upgrade all nodes, then run `aegis cluster level raise`"
-            )
-        };
-        Self::new(ProblemCode::LevelTooLow, detail)
     }
 
     /// The document of a proposal was erased, so its ballots cannot be counted again.

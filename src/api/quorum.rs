@@ -63,7 +63,7 @@ pub fn outlook(members: &[Member], change: VoterChange) -> QuorumOutlook {
 }
 
 /// Checks whether the committee would lose its quorum without a node. Returns the node's seat and the number of
-/// remaining seats if so. Older nodes do not report their seat. So if fewer seats than a quorum are known even with
+/// remaining seats if so. If fewer seats than a quorum are known even with
 /// this node, nothing can be predicted, and the result is `None`.
 pub(crate) fn seats_left_without(
     seated: &[(NodeNumber, SeatNo)],

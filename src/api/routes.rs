@@ -177,10 +177,10 @@ routes! {
         committee::head;
         post_quantum::keys;
         post_quantum::checkpoint;
-        node::status;
-        node::readings;
+        node::status.at_every_level();
+        node::readings.at_every_level();
         node::activity;
-        node::genesis;
+        node::genesis.at_every_level();
 
         drafts::create.body(TEXT);
         drafts::list;
@@ -214,27 +214,27 @@ routes! {
         spaces::size.open_to_operators();
         looks::read.open_to_operators();
         looks::logo.open_to_operators();
-        erasures::list.open_to_operators();
+        erasures::list.open_to_operators().at_every_level();
         erasures::read.open_to_operators();
 
-        cluster::transfer_leader.operator_only();
+        cluster::transfer_leader.operator_only().at_every_level();
         cluster::add_learner.operator_only();
         cluster::promote.operator_only();
-        cluster::remove.operator_only();
+        cluster::remove.operator_only().at_every_level();
         cluster::relocate.operator_only();
         cluster::trust.operator_only();
-        cluster::raise_level.operator_only();
-        cluster::hold_level.operator_only();
+        cluster::raise_level.operator_only().at_every_level();
+        cluster::hold_level.operator_only().at_every_level();
         cluster::compare.body(BodyRule::Nothing).operator_only();
         post_quantum::start.body(BodyRule::Nothing).operator_only();
         cluster::comparison.operator_only();
         cluster::autopilot.operator_only();
-        node::settings.operator_only();
-        backups::snapshot.unlimited().operator_only();
-        backups::live_snapshot.operator_only();
-        backups::drafts.whole_state().operator_only();
-        backups::draft_deletions.whole_state().operator_only();
-        backups::report.body(BodyRule::Nothing).operator_only();
+        node::settings.operator_only().at_every_level();
+        backups::snapshot.unlimited().operator_only().at_every_level();
+        backups::live_snapshot.operator_only().at_every_level();
+        backups::drafts.whole_state().operator_only().at_every_level();
+        backups::draft_deletions.whole_state().operator_only().at_every_level();
+        backups::report.body(BodyRule::Nothing).operator_only().at_every_level();
     }
 }
 
@@ -253,6 +253,6 @@ routes! {
 
 /// Returns all routes of the API.
 pub(crate) fn table() -> Vec<Route> {
-    let root = BelowRoot::routes().into_iter().map(|route| Route { under: PathBase::Root, ..route });
+    let root = BelowRoot::routes().into_iter().map(|route| Route { under: PathBase::Root, ..route.at_every_level() });
     BelowBase::routes().into_iter().chain(root).chain(steps::routes()).chain(acts::routes()).collect()
 }

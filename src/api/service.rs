@@ -13,6 +13,7 @@ mod changes;
 mod draft_access;
 pub(crate) mod forwarded;
 mod keys;
+pub(crate) mod levels;
 mod members;
 mod orders;
 mod overload;
@@ -32,8 +33,8 @@ use std::time::Duration;
 
 use aegis_http::{Holder, LimitedResource, Share};
 use aegis_ledger::{
-    Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, Level, LogIndex, Principal, ProblemCode,
-    Receipt, Refused, query,
+    Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, LogIndex, Principal, ProblemCode, Receipt,
+    Refused, query,
 };
 
 pub(crate) use caller::{ApiCaller, CallerIdentity};
@@ -222,23 +223,6 @@ impl Service {
     ) -> Result<(LogIndex, Receipt), Problem> {
         let entry = Entry { principal, request: Some(self.key(caller)?), command };
         self.submit(caller, entry, None).await
-    }
-
-    /// Fails if the cluster's level is too low: it may still have older nodes that cannot read the command.
-    async fn check_level(&self, needed: Level) -> Result<(), Problem> {
-        let mut level = Level::One;
-        // A level never falls, so the state of this node is enough if it has reached the level.
-        for consistency in [Consistency::Stale, Consistency::Linearizable] {
-            if level.reaches(needed) {
-                return Ok(());
-            }
-            let view = self.backend.view(consistency).await?;
-            level = query::core(&*view.archive)?.level;
-        }
-        if level.reaches(needed) {
-            return Ok(());
-        }
-        Err(Problem::level_too_low(needed, level))
     }
 
     /// Returns true if the cluster has a committee, either from its genesis document or appointed later.

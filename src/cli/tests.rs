@@ -125,7 +125,7 @@ fn help_succeeds_and_an_unknown_command_is_a_usage_error() {
         &["init", "--add-node", "--rebuild"],
         &["status", "--timeout", "0"],
         &["snapshot", "restore", "a"],
-        &["config", "check"],
+        &["cluster", "config", "check"],
     ] {
         assert_eq!(aegis(words).0, Exit::Usage, "{words:?}");
     }
@@ -178,7 +178,7 @@ fn init_does_not_change_an_existing_cluster() {
     assert_eq!(config["peers"]["listen"].as_str(), Some("127.0.0.1:8014"));
     assert_eq!(config["cluster"]["members"].as_array().unwrap().len(), 3);
     let third = dir.join("node-3/node.toml");
-    let (exit, _, err) = aegis(&["config", "check", third.to_str().unwrap()]);
+    let (exit, _, err) = aegis(&["cluster", "config", "check", third.to_str().unwrap()]);
     assert_eq!(exit, Exit::Done, "{err}");
 
     let (exit, _, err) = aegis(&["init", "--dir", path]);
@@ -410,12 +410,12 @@ fn the_exit_code_follows_from_the_nodes_error() {
     let bad = good.with_file_name("bad.toml");
     let config = std::fs::read_to_string(&good).unwrap();
     std::fs::write(&bad, config.replace("[node]\nid = 1", "[node]\nid = 0")).unwrap();
-    let (exit, out, _) = aegis(&["config", "check", &text(&good)]);
+    let (exit, out, _) = aegis(&["cluster", "config", "check", &text(&good)]);
     assert_eq!((exit, out), (Exit::Done, format!("{} is valid\n", good.display())));
-    let (exit, out, err) = aegis(&["config", "check", &text(&bad)]);
+    let (exit, out, err) = aegis(&["cluster", "config", "check", &text(&bad)]);
     assert_eq!((exit, out.as_str()), (Exit::Negative, ""));
     assert!(err.contains("`node.id`"), "{err}");
-    assert_eq!(aegis(&["config", "check", "/none"]).0, Exit::Failed);
+    assert_eq!(aegis(&["cluster", "config", "check", "/none"]).0, Exit::Failed);
     assert_eq!(aegis(&["serve", "--config", &text(&bad)]).0, Exit::Negative);
     assert_eq!(aegis(&["snapshot", "status", "/none"]).0, Exit::Failed);
     assert_eq!(aegis(&["snapshot", "status", &text(&good)]).0, Exit::Negative);

@@ -92,7 +92,7 @@ pub async fn read_checked(client: &Client, id: &str) -> Result<(Answer<ApprovalD
 /// Fails unless a node's answer describes this document.
 fn as_signed(mut approval: ApprovalDetails, id: &str, document: &NodeAnswer) -> Result<ApprovalDetails, ClientError> {
     let text: SignedDocument = document.read()?;
-    // The signed document always has these settings; answers of older nodes lack them.
+    // These settings come from the signed document, so that no node can change them.
     (approval.use_until, approval.rule) = (text.use_until(), text.rule());
     approval.signer = text.metadata.as_ref().and_then(signer_in);
     let needed = Document::read(&String::from_utf8_lossy(&document.body)).ok().and_then(|it| it.approvals_needed());

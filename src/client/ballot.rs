@@ -21,8 +21,6 @@ use crate::secret::{EncryptionError, certificate_of, encrypt};
 use crate::signing::numbering::Numbering;
 use crate::signing::statements::{Signer, VoterInput};
 
-/// The API's error code for a path that a node does not know.
-pub(crate) const NOT_FOUND: &str = "not_found";
 /// The API's error code if the ballots of a vote have to be encrypted.
 const SECRET_VOTE: &str = "secret_vote";
 /// The API's error code if voting has ended.
@@ -78,7 +76,6 @@ impl CheckedBallotForm {
             Err(ClientError::Refused(problem)) if problem.code == SECRET_VOTE => {
                 Self::of_secret_voting(proposal, client.secret_voting(proposal, false).await?)
             }
-            Err(ClientError::Refused(problem)) if problem.code == NOT_FOUND => Err(ClientError::NoBallotForm(problem)),
             Err(error) => Err(error),
         }
     }
@@ -87,7 +84,6 @@ impl CheckedBallotForm {
     pub async fn read_secret(client: &Client, proposal: impl Display) -> Result<Self, ClientError> {
         let proposal = &proposal.to_string();
         match Self::read(client, proposal).await {
-            // Older nodes do not know the parameter, so it is sent only if it is needed.
             Err(ClientError::Refused(problem)) if problem.code == VOTING_CLOSED => {
                 Self::of_secret_voting(proposal, client.secret_voting(proposal, true).await?)
             }
@@ -97,8 +93,13 @@ impl CheckedBallotForm {
 
     fn of_secret_voting(proposal: &str, answer: Answer<SecretVoting>) -> Result<Self, ClientError> {
         let Answer { value: secret, raw } = answer;
-        let value =
-            Voting { document: secret.document, terms: secret.terms, ballot: secret.ballot, salts_reasons: false };
+        let value = Voting {
+            document: secret.document,
+            terms: secret.terms,
+            ballot: secret.ballot,
+            salts_reasons: false,
+            reason_chars: None,
+        };
         Self::of_voting(proposal, Answer { value, raw }, Some(secret.key_certificate))
     }
 

@@ -1,7 +1,6 @@
 //! Waits for the certificate of a decision.
 //!
-//! A node delays its answer until the certificate exists (long polling). Nodes of the first releases do not support that,
-//! so they are asked again after growing pauses.
+//! A node delays its answer until the certificate exists (long polling).
 
 use std::fmt::Display;
 use std::time::Duration;
@@ -16,8 +15,6 @@ use crate::nodes::{Client, NodeAnswer};
 
 /// The API's error code for a decision that has no certificate yet.
 const NOT_CERTIFIED: &str = "not_certified";
-/// The API's error code for an unknown query parameter.
-const INVALID_QUERY: &str = "invalid_query";
 /// The shortest and the longest pause before asking again a node that answered at once.
 const PAUSES: [Duration; 2] = [Duration::from_millis(25), Duration::from_secs(1)];
 
@@ -44,7 +41,7 @@ pub async fn await_decision(client: &Client, proposal: impl Display, timeout: Du
     is_decided(&long_poll(client, &OF_PROPOSAL.of(proposal), timeout, is_pending).await?)
 }
 
-/// Repeats a read while it is pending. Older nodes do not know the parameter `wait`.
+/// Repeats a read while it is pending.
 async fn long_poll<A>(
     client: &Client,
     target: &Target<A>,
@@ -53,23 +50,19 @@ async fn long_poll<A>(
 ) -> Result<NodeAnswer, ClientError> {
     let deadline = Instant::now() + timeout;
     let [mut pause, pause_max] = PAUSES;
-    let mut are_held = true;
     loop {
         let asked = Instant::now();
         let left = deadline.saturating_duration_since(asked);
         let wait_s = client.held_for().min(left).as_secs();
-        let wait = (are_held && wait_s > 0).then(|| format!("{wait_s}s"));
+        let wait = (wait_s > 0).then(|| format!("{wait_s}s"));
         let answer = client.fetch(&target.clone().with_some("wait", wait)).await;
-        match answer.as_ref().err().and_then(ClientError::refusal) {
-            Some(INVALID_QUERY) if are_held => are_held = false,
-            _ if is_pending(&answer) && Instant::now() < deadline => {
-                // A node that is shutting down also answers at once.
-                if asked.elapsed() < pause {
-                    tokio::time::sleep(pause.min(left)).await;
-                    pause = pause_max.min(2 * pause);
-                }
-            }
-            _ => return answer,
+        if !is_pending(&answer) || Instant::now() >= deadline {
+            return answer;
+        }
+        // A node that is shutting down answers at once.
+        if asked.elapsed() < pause {
+            tokio::time::sleep(pause.min(left)).await;
+            pause = pause_max.min(2 * pause);
         }
     }
 }

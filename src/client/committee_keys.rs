@@ -1,8 +1,6 @@
 //! The keys of a committee.
 
-use aegis_answers::proposals::ProposalQuery;
-use aegis_crypto::{Certificate, Committee};
-use aegis_ledger::{ProposalType, Statement};
+use aegis_crypto::Committee;
 use aegis_verify::Epochs;
 
 use crate::error::ClientError;
@@ -25,25 +23,5 @@ pub async fn committee_changes(client: &Client) -> Result<Vec<String>, ClientErr
     for epoch in 1..=client.committee().await?.epoch {
         found.extend(client.committee_of_epoch(epoch).await?.value.certificate);
     }
-    if found.is_empty() { changes_among_proposals(client).await } else { Ok(found) }
-}
-
-/// Finds the same certificates on nodes of version 0.3 and older, which do not send them with the committee.
-async fn changes_among_proposals(client: &Client) -> Result<Vec<String>, ClientError> {
-    // These decisions are in the space `default`, whichever space the user works in.
-    let client = client.in_all_spaces();
-    let query = ProposalQuery::of_type(ProposalType::ConfigurationChange);
-    let changes = client.all_proposals(&query).await?;
-    let mut found = Vec::new();
-    for change in changes.iter().filter(|change| change.state.certified) {
-        let answer = client.certificate(change.proposal_id, None).await?;
-        let envelope = String::from_utf8(answer.body.to_vec()).map_err(ClientError::invalid)?;
-        let certificate = Certificate::parse(envelope.as_bytes()).map_err(ClientError::invalid)?;
-        let statement = Statement::parse(certificate.statement()).map_err(ClientError::invalid)?;
-        if statement.next_committee.is_some() {
-            found.push((certificate.epoch(), envelope));
-        }
-    }
-    found.sort();
-    Ok(found.into_iter().map(|(_, envelope)| envelope).collect())
+    Ok(found)
 }

@@ -87,12 +87,7 @@ async fn doubt_about(
     (id, digest): (ProposalNo, Digest),
     requester: &AgentId,
 ) -> Result<Option<String>, ClientError> {
-    let author = match client.read(&bundle::AUTHOR_SIGNATURE.of(id)).await {
-        Ok(answer) => answer.value.author,
-        // Older nodes keep no signatures.
-        Err(error) if error.refusal() == Some("not_found") => None,
-        Err(error) => return Err(error),
-    };
+    let author = client.read(&bundle::AUTHOR_SIGNATURE.of(id)).await?.value.author;
     Ok(match author.map(|author| verify_author(&author, genesis, digest, Some(requester))) {
         Some(Ok(_)) => None,
         Some(Err(AuthorFault::Key(_))) => Some(format!(

@@ -16,8 +16,6 @@ use crate::nodes::AnswerStream;
 
 /// The prefix of the names of hidden files.
 const PARTIAL: &str = ".aegis-partial-";
-/// The prefix that earlier releases used for the hidden files of snapshots.
-const PARTIAL_SNAPSHOT: &str = ".aegis-snapshot-";
 
 /// Writes a long answer to a file, which everyone may read; returns its length in bytes.
 pub async fn save(stream: &mut AnswerStream, file: &Path) -> Result<u64, ClientError> {
@@ -137,7 +135,7 @@ fn remove_leftovers(folder: &Path) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
         let name = path.file_name().unwrap_or_default().as_encoded_bytes();
-        if !name.starts_with(PARTIAL.as_bytes()) && !name.starts_with(PARTIAL_SNAPSHOT.as_bytes()) {
+        if !name.starts_with(PARTIAL.as_bytes()) {
             continue;
         }
         // Files that belong to other users, or that were just removed, cannot be opened and are skipped.

@@ -8,7 +8,6 @@ use aegis_answers::cluster::LevelUnknown;
 use aegis_answers::{ItemRefused, ProblemDocument};
 use aegis_crypto::JsonError;
 use aegis_crypto::key::GenerateKeyError;
-use aegis_explain::joined;
 use aegis_files::secret::SecretError;
 use aegis_ledger::{AgentId, Category, GenesisError, IdError};
 use aegis_verify::{EpochError, VerifyError};
@@ -52,7 +51,7 @@ pub enum ClientError {
     Answer { endpoint: String, reason: String },
     #[error("the node's genesis document")]
     Genesis(#[source] GenesisError),
-    /// The node runs an older version, which does not show what a ballot decides.
+    /// No function returns this error.
     #[error("{0}")]
     NoBallotForm(Box<ProblemDocument>),
     /// The ballot form does not belong to the proposal. The node is faulty or dishonest.
@@ -126,11 +125,8 @@ pub enum ProposingError {
          SHA-256 into `content`"
     )]
     TooLong { found: usize, allowed: usize },
-    #[error(
-        "the cluster is at level {level}, but a proposal with {} needs level {needed} or later (`aegis status` shows the \
-         level)",
-        joined(settings)
-    )]
+    /// No function returns this error.
+    #[error("the cluster is at level {level}, but the proposal needs level {needed}")]
     LevelTooLow { level: u32, needed: u32, settings: Vec<String> },
     #[error("the node names no policy for the category {}", .0.as_str())]
     NoPolicy(Category),

@@ -109,7 +109,7 @@ impl Collector<'_> {
     }
 }
 
-/// Returns `None` if there is no such record, or if an older node lacks the route.
+/// Returns `None` if there is no such record.
 fn existing<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
     match answer {
         Err(ClientError::Refused(problem)) if matches!(problem.status, 404 | 410) => Ok(None),

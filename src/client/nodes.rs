@@ -510,11 +510,11 @@ impl Client {
             if problem.status == StatusCode::INSUFFICIENT_STORAGE.as_u16()
                 && next >= deadline.min(started + LEAD_MOVES_WITHIN)
             {
-                return Err(ClientError::Refused(Box::new(problem)));
+                return Err(ClientError::Refused(problem));
             }
             let leaderless_s = problem.leaderless_s.unwrap_or(0);
             let is_hopeless = reads && leaderless_s >= LEADERLESS_MAX_S;
-            let unserved = ClientError::Unserved { endpoint, problem: Box::new(problem) };
+            let unserved = ClientError::Unserved { endpoint, problem };
             if next >= deadline || is_hopeless {
                 return Err(unserved);
             }
@@ -561,7 +561,7 @@ impl Client {
                     }
                     unserved = Some(RequestRound::Unserved {
                         pause: retry_after(&headers).unwrap_or_default().max(PAUSE_MIN),
-                        error: (endpoint.text.clone(), problem),
+                        error: (endpoint.text.clone(), Box::new(problem)),
                     });
                 }
                 Err(undone) if undone.sent && request.repeat == Repeat::Harmful => {
@@ -630,7 +630,7 @@ impl Client {
 
 enum RequestRound {
     Answered(NodeAnswer),
-    Unserved { pause: Duration, error: (String, ProblemDocument) },
+    Unserved { pause: Duration, error: (String, Box<ProblemDocument>) },
 }
 
 /// The body of an answer that is read piece by piece.

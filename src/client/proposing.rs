@@ -8,7 +8,7 @@ mod tiers;
 use std::collections::BTreeMap;
 
 use aegis_crypto::canonicalize;
-use aegis_ledger::{AgentId, Document, Level, ProposalNo};
+use aegis_ledger::{AgentId, Document, ProposalNo};
 use serde_json::Value;
 use serde_json::value::{RawValue, to_raw_value};
 use uuid::Uuid;
@@ -40,7 +40,6 @@ pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) 
         Some(space) => Document::with_space(&document, &space),
         None => document,
     };
-    check_level(client, &document).await?;
     let document = threshold::complete(client, document).await?;
     // A document that leaves no room for a salt is still accepted.
     let salt = salt_for(client, &document).await?;
@@ -82,21 +81,6 @@ pub fn canonical(text: &str) -> Result<String, ClientError> {
         let text = text.to_owned();
         ProposingError::Json { text, source }.into()
     })
-}
-
-/// Fails if the cluster does not know a document's settings for the count. Below level 3 it would ignore them.
-async fn check_level(client: &Client, document: &str) -> Result<(), ClientError> {
-    let settings = Document::read(document).map(|document| document.counting().to_json());
-    let names: Vec<_> = settings.iter().flatten().map(|(name, _)| format!("`{name}`")).collect();
-    if names.is_empty() {
-        return Ok(());
-    }
-    let (level, needed) =
-        (client.status().await?.value.level()?.number, Level::first(Level::has_counting_settings).number());
-    if Level::reported(level).has_counting_settings() {
-        return Ok(());
-    }
-    Err(ProposingError::LevelTooLow { level, needed, settings: names }.into())
 }
 
 #[cfg(test)]

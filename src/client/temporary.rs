@@ -86,16 +86,14 @@ impl<'c> TemporaryAgents<'c> {
         &self.genesis
     }
 
-    /// Registers all of the agents: as guests, or as ordinary agents if the cluster does not support guests yet.
+    /// Registers all of the agents as guests.
     pub async fn register(
         &self,
         reporter: &mut dyn Reporter,
         registrar: &Registrar<'_>,
         agent_type: AgentType,
     ) -> Result<(), ClientError> {
-        let knows_guests = level(self.client).await? >= LEVEL_OF_GUESTS.number();
-        let weight = u32::from(!knows_guests);
-        self.register_with(reporter, registrar, agent_type, weight).await
+        self.register_with(reporter, registrar, agent_type, 0).await
     }
 
     /// Registers all of the agents with this voting weight.

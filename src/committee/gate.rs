@@ -11,21 +11,21 @@ pub struct SigningGate(RwLock<GateState>);
 pub(crate) struct GateState {
     /// The first epoch whose tables the node trusts, or `None` while it trusts none.
     trusted_from: Option<u64>,
-    /// False while the seats may have forgotten something that they have signed.
-    remembers: bool,
+    /// False while the seats may have forgotten something that they have signed, or the cluster's level is not served.
+    is_ready: bool,
 }
 
 impl GateState {
     /// The first epoch in which the seats may sign, or `None` while they must stay silent.
     pub(crate) fn epoch_min(&self) -> Option<u64> {
-        self.trusted_from.filter(|_| self.remembers)
+        self.trusted_from.filter(|_| self.is_ready)
     }
 }
 
 impl SigningGate {
-    /// The gate stays closed until [`Self::set_remembers`] opens it.
+    /// The gate stays closed until [`Self::set_ready`] opens it.
     pub const fn new(epoch_min: Option<u64>) -> Self {
-        Self(RwLock::new(GateState { trusted_from: epoch_min, remembers: false }))
+        Self(RwLock::new(GateState { trusted_from: epoch_min, is_ready: false }))
     }
 
     /// Opens or closes the gate. Blocks until no seat reads the tables under the old value. So the caller can replace
@@ -34,9 +34,9 @@ impl SigningGate {
         self.0.write().trusted_from = epoch_min;
     }
 
-    /// Says whether the seats know all that they have signed. Blocks like [`Self::set`].
-    pub fn set_remembers(&self, remembers: bool) {
-        self.0.write().remembers = remembers;
+    /// Blocks like [`Self::set`].
+    pub fn set_ready(&self, is_ready: bool) {
+        self.0.write().is_ready = is_ready;
     }
 
     /// Returns the state, which stays the same until the guard is dropped.

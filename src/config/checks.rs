@@ -29,10 +29,9 @@ impl Config {
         checks.name("node.name", &self.node.name);
         self.check_members(checks);
         let highest = Level::LATEST.number();
-        let level_max = self.cluster.level_max.unwrap_or_else(|| self.known_level().number());
-        checks.range("cluster.level_max", level_max, 1..=highest);
-        let level = self.cluster.level.unwrap_or(1);
-        checks.range("cluster.level", level, 1..=level_max.min(highest));
+        let (oldest, level_max) = (Level::OLDEST_SERVED.number(), self.cluster.level_max.unwrap_or(highest));
+        checks.range("cluster.level_max", level_max, oldest..=highest);
+        checks.range("cluster.level", self.cluster.level.unwrap_or(oldest), 1..=level_max.clamp(oldest, highest));
         self.check_listeners(checks);
         self.api.check(checks);
         self.storage.check(checks);

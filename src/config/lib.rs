@@ -582,16 +582,12 @@ impl Config {
 
     /// The highest level that the node supports.
     pub fn known_level(&self) -> Level {
-        match self.cluster.level_max {
-            Some(level) => Level::from_number(level).unwrap_or(Level::LATEST),
-            // A test cluster can begin with a level that is in preparation.
-            None => Level::OFFERED.max(self.founding_level().unwrap_or_default()),
-        }
+        self.cluster.level_max.and_then(Level::from_number).unwrap_or(Level::LATEST)
     }
 
-    /// The level at which the node founds its cluster, if it is configured.
-    pub fn founding_level(&self) -> Option<Level> {
-        self.cluster.level.and_then(Level::from_number)
+    /// The level at which the node founds its cluster.
+    pub fn founding_level(&self) -> Level {
+        self.cluster.level.and_then(Level::from_number).unwrap_or_default().max(Level::OLDEST_SERVED)
     }
 
     /// Whether the node founds the cluster, as one of its voters, at its first start.

@@ -20,18 +20,6 @@ fn the_error_for_another_encoding_names_the_line_and_the_remedy() {
     assert_eq!(utf8("über".into()).unwrap(), "über");
 }
 
-/// The example configurations of released versions.
-fn released_examples() -> Vec<String> {
-    let folder = "../../tests/data/released";
-    let entries = std::fs::read_dir(folder).unwrap();
-    let paths = entries.map(|entry| entry.unwrap().path());
-    let releases = paths.filter(|path| path.is_dir());
-    let examples: Vec<_> =
-        releases.map(|path| std::fs::read_to_string(path.join("node.example.toml")).unwrap()).collect();
-    assert!(!examples.is_empty());
-    examples
-}
-
 fn keys(prefix: &str, value: &Value, found: &mut BTreeSet<String>) {
     match value {
         Value::Object(members) => {
@@ -63,6 +51,16 @@ fn the_example_contains_exactly_the_existing_keys() {
 }
 
 #[test]
+fn no_setting_gives_a_cluster_a_level_that_is_not_served() {
+    let with = |key: &str, value: &str| parse(LEAST, &[(&format!("AEGIS__CLUSTER__{key}"), value)]);
+    assert_eq!(parse(LEAST, &[]).unwrap().founding_level().number(), 9);
+    assert_eq!(with("LEVEL", "2").unwrap().founding_level().number(), 9);
+    assert_eq!(with("LEVEL", "10").unwrap().founding_level().number(), 10);
+    let refused = with("LEVEL_MAX", "8").unwrap_err().concat();
+    assert!(refused.contains("cluster.level_max") && refused.contains('9'), "{refused}");
+}
+
+#[test]
 fn every_key_of_the_example_is_explained() {
     let mut explained = false;
     for line in EXAMPLE.lines() {
@@ -72,19 +70,15 @@ fn every_key_of_the_example_is_explained() {
     }
 }
 
-/// A configuration that was written for a released version means the same with this one.
+/// A configuration that was written for the newest release means the same with this one.
 #[test]
 fn the_examples_show_the_defaults() {
     let least = parse(LEAST, &[]).unwrap();
-    for example in released_examples().into_iter().chain([EXAMPLE.to_owned()]) {
-        let example = parse(&example, &[]).unwrap();
+    for example in [include_str!("../../tests/data/released/cc88a75/node.example.toml"), EXAMPLE] {
+        let example = parse(example, &[]).unwrap();
         assert_eq!(example.cluster.genesis, least.cluster.genesis);
         assert!(example.is_founder() && !least.is_founder());
-        // Released version 7496736 closed idle connections after 30 s, while load balancers still
-        // used them.
-        let header_timeout_ms = least.api.header_timeout_ms;
         let api = ApiConfig {
-            header_timeout_ms,
             certificate: None,
             public_url: None,
             key: None,
@@ -93,16 +87,11 @@ fn the_examples_show_the_defaults() {
             refusals_per_minute: None,
             ..example.api
         };
-        assert!([30_000, header_timeout_ms].contains(&example.api.header_timeout_ms));
         assert_eq!(api, least.api);
         assert_eq!(example.peers, least.peers);
-        // Released versions limited snapshots by default.
         let storage = StorageConfig { snapshot_mib_max: None, ..example.storage };
         assert_eq!(storage, least.storage);
-        // The lease of released versions was too short for distant nodes.
-        let election_timeout_ms_max = least.raft.election_timeout_ms_max;
-        assert!([600, election_timeout_ms_max].contains(&example.raft.election_timeout_ms_max));
-        assert_eq!(RaftConfig { election_timeout_ms_max, ..example.raft }, least.raft);
+        assert_eq!(example.raft, least.raft);
         assert_eq!(CommitteeConfig { key: None, ..example.committee }, least.committee);
         assert_eq!(LogConfig { file: None, ..example.log }, least.log);
     }

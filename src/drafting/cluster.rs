@@ -36,9 +36,5 @@ pub trait DraftCluster: Send + Sync + 'static {
 
 /// Why another node did not answer a message.
 #[derive(Debug, thiserror::Error)]
-pub enum CallFailure {
-    #[error("the node has an older version, which stores no drafts")]
-    Unsupported,
-    #[error("{0}")]
-    Failed(String),
-}
+#[error("{0}")]
+pub struct CallFailure(pub String);

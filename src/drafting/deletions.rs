@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 use aegis_crypto::Digest;
 use aegis_drafts::{DeletedPassage, DraftState, NoteId, SharedDeletion};
-use aegis_ledger::{Level, ProposalNo};
+use aegis_ledger::ProposalNo;
 use futures::stream::{self, Stream, StreamExt as _};
 
 use crate::error::DraftingError;
@@ -53,7 +53,7 @@ impl DeletionList {
     pub fn add_folder(&mut self, dir: PathBuf) -> Result<(), DraftingError> {
         let mut objects = Objects::of_stopped_node(dir)?;
         for key in all_keys(&objects) {
-            let added = self.add_lines(&lines_of(&mut objects, &key, Level::LATEST)?);
+            let added = self.add_lines(&lines_of(&mut objects, &key)?);
             added.expect("the lines were just written");
         }
         Ok(())
@@ -133,15 +133,14 @@ pub fn merge_deletion_lists(a: &str, b: &str) -> String {
 }
 
 impl Drafting {
-    /// Streams the lines of this node's [`DeletionList`] that the releases of this level can read.
+    /// Streams the lines of this node's [`DeletionList`].
     pub async fn deletions(
         self: Arc<Self>,
-        level: Level,
     ) -> Result<impl Stream<Item = Result<String, DraftingError>> + Send, DraftingError> {
         let keys = self.worker.read(|it| Ok(all_keys(it))).await?;
         Ok(stream::iter(keys).then(move |key| {
             let worker = Arc::clone(&self.worker);
-            async move { worker.read(move |it| lines_of(it, &key, level)).await }
+            async move { worker.read(move |it| lines_of(it, &key)).await }
         }))
     }
 }
@@ -150,11 +149,10 @@ fn all_keys(objects: &Objects) -> Vec<ObjectKey> {
     objects.keys().cloned().collect()
 }
 
-fn lines_of(objects: &mut Objects, key: &ObjectKey, level: Level) -> Result<String, DraftingError> {
-    let (crdt, lists_all) = (objects.get(key)?, level.lists_deleted_passages());
+fn lines_of(objects: &mut Objects, key: &ObjectKey) -> Result<String, DraftingError> {
+    let crdt = objects.get(key)?;
     if let ObjectKey::Shared(..) = key {
-        let deletions = crdt.shared_deletions().filter(|_| lists_all);
-        return Ok(deletions.map(|it| format!("{key} deleted {it}\n")).collect());
+        return Ok(crdt.shared_deletions().map(|it| format!("{key} deleted {it}\n")).collect());
     }
     if crdt.is_deleted() {
         return Ok(format!("{key} deleted\n"));
@@ -162,6 +160,6 @@ fn lines_of(objects: &mut Objects, key: &ObjectKey, level: Level) -> Result<Stri
     let notes = crdt.deleted_notes().map(|note| format!("{key} deleted {note}\n"));
     let submission = DraftState::of(crdt).ok().and_then(|it| it.submission());
     let submission = submission.map(|it| format!("{key} submitted {} {}\n", it.proposal, it.at_ms));
-    let passages = crdt.deleted_passages().filter(|_| lists_all).map(|passage| format!("{key} cut {passage}\n"));
+    let passages = crdt.deleted_passages().map(|passage| format!("{key} cut {passage}\n"));
     Ok(notes.chain(submission).chain(passages).collect())
 }

@@ -21,8 +21,6 @@ use crate::protocol::{self, BucketDigests, BucketListing, MissingBases, SyncRequ
 use crate::worker::ObjectWorker;
 
 pub(crate) const COMPARE_INTERVAL: Duration = Duration::from_secs(5);
-/// A node with an older version is asked again after this time.
-const UNSUPPORTED_PAUSE: Duration = Duration::from_secs(30);
 /// A link sends at most one push in this time, so that many small changes cost few messages and syncs.
 const PUSH_INTERVAL: Duration = Duration::from_millis(20);
 /// The most changes in one push. The largest change has about 100 KiB.
@@ -63,7 +61,6 @@ impl PeerLink {
         let mut comparisons = interval_at(Instant::now(), COMPARE_INTERVAL);
         comparisons.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let (mut deltas, mut delivered) = (Vec::new(), None);
-        let mut skipped_until = Instant::now();
         loop {
             let is_comparison = tokio::select! {
                 biased;
@@ -74,15 +71,8 @@ impl PeerLink {
                 },
             };
             let (began, deltas) = (Instant::now(), mem::take(&mut deltas));
-            if began < skipped_until {
-                continue;
-            }
             let outcome = if is_comparison { self.compare(&mut delivered).await } else { self.push(deltas).await };
             match outcome {
-                Err(SyncError::Call(CallFailure::Unsupported)) => {
-                    skipped_until = began + UNSUPPORTED_PAUSE;
-                    self.note_agreement();
-                }
                 Err(error) => {
                     self.note_difference(began, &error);
                     // The next comparison finds these changes, and their writers need not wait for this node.
@@ -112,7 +102,7 @@ impl PeerLink {
         let (root, own) = self.worker.read(digests).await?;
         let theirs: BucketDigests = match self.call(&SyncRequest::Compare(root)).await {
             // A node that is down lacks nothing until something changes.
-            Err(SyncError::Call(CallFailure::Failed(_))) if *delivered == Some(root) => None,
+            Err(SyncError::Call(_)) if *delivered == Some(root) => None,
             theirs => theirs?,
         };
         let mut outcome = Ok(());

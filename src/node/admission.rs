@@ -73,28 +73,26 @@ impl AdmissionControl {
         self.timestamps_refused.load(Ordering::Relaxed)
     }
 
-    pub(crate) fn level(&self) -> Level {
-        level_of(&self.store)
-    }
-
     /// Returns `None` unless the token may manage the cluster.
     pub(crate) fn operator(&self, token: &str) -> Option<ClusterOperator> {
         self.callers.operator(&self.store.view(), token)
     }
 
     fn check_sender(&self, from: NodeId, entry: &Entry, credential: &[u8]) -> Result<(), Decline> {
-        let needed = entry.command.level();
+        // A node stops if its store cannot be read.
+        let level = query::core(&self.store.view()).map_or(Level::One, |core| core.level);
+        if !level.is_served() {
+            return Err(Decline::Busy);
+        }
         // Nodes with an older version would stop at a command above the cluster's level.
-        if !Level::One.reaches(needed) && !self.level().reaches(needed) {
+        if !level.reaches(entry.command.level()) {
             return Err(Decline::Unreadable);
         }
         let proves = |credential| self.callers.proves(&self.store.view(), entry, credential);
         match EntrySource::of(from, entry) {
             EntrySource::Sender => Ok(()),
             EntrySource::OtherNode => Err(Decline::Unreadable),
-            EntrySource::Client if !self.level().doubts_members() || str::from_utf8(credential).is_ok_and(proves) => {
-                Ok(())
-            }
+            EntrySource::Client if str::from_utf8(credential).is_ok_and(proves) => Ok(()),
             EntrySource::Client => Err(Decline::Unauthorized),
         }
     }
@@ -112,11 +110,6 @@ impl AdmissionControl {
             floor_bytes: self.free_floor_bytes,
         })
     }
-}
-
-pub(crate) fn level_of(store: &Store) -> Level {
-    // A node stops if its store cannot be read. Until then, the strictest rules apply.
-    query::core(&store.view()).map_or(Level::LATEST, |core| core.level)
 }
 
 /// The only one who may ask for a forwarded entry.
@@ -180,20 +173,16 @@ impl Admission for AdmissionControl {
             );
             Decline::Unreadable
         })?;
-        self.check_sender(from, &entry, credential).inspect_err(|_| {
+        self.check_sender(from, &entry, credential).inspect_err(|reason| {
             tracing::warn!(
-                target: targets::ADMISSION, node = from.get(), kind = entry.command.kind(),
+                target: targets::ADMISSION, node = from.get(), %reason, kind = entry.command.kind(),
                 "refused a command that this node may not forward"
             );
         })
     }
 
-    fn forwards_credentials(&self) -> bool {
-        self.level().doubts_members()
-    }
-
     fn doubts_learners(&self) -> bool {
-        self.may_have_committee() && self.level().doubts_members()
+        self.may_have_committee()
     }
 
     fn is_false(&self, payload: &[u8]) -> bool {

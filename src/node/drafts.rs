@@ -6,9 +6,7 @@ use std::time::Duration;
 use aegis_answers::node::Alarm;
 use aegis_drafting::{CallFailure, DraftCluster, Drafting, DraftingError, FOLDER};
 use aegis_ledger::{Archive, LedgerTime, LogIndex};
-use aegis_peers::{
-    ErrorChain, Lane, MESSAGE_BYTES_MAX, NodeId, PeerError, PeerMethod, PeerRefusal, Peers, RefusalCode,
-};
+use aegis_peers::{ErrorChain, Lane, MESSAGE_BYTES_MAX, NodeId, PeerMethod, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -77,13 +75,8 @@ impl DraftCluster for NodeDraftCluster {
     fn call(&self, peer: u64, message: Vec<u8>, timeout: Duration) -> BoxFuture<'_, Result<Vec<u8>, CallFailure>> {
         let peer = NodeId::new(peer).expect("the number comes from `peers`");
         async move {
-            match self.peers.call(peer, DRAFTS, message.into(), timeout).await {
-                Ok(answer) => Ok(answer.into()),
-                Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
-                    Err(CallFailure::Unsupported)
-                }
-                Err(error) => Err(CallFailure::Failed(ErrorChain(&error).to_string())),
-            }
+            let answer = self.peers.call(peer, DRAFTS, message.into(), timeout).await;
+            answer.map(Into::into).map_err(|error| CallFailure(ErrorChain(&error).to_string()))
         }
         .boxed()
     }

@@ -36,6 +36,7 @@ const VALIDATOR_TABLES: [Table; 4] = [Table::Committees, Table::Certificates, Ta
 pub(super) struct LedgerProgress {
     /// How many events the ledger has applied in total.
     pub(super) events: watch::Receiver<u64>,
+    pub(super) level: watch::Receiver<Level>,
     /// The time of the ledger's next automatic step, such as the end of a vote.
     pub(super) due: watch::Receiver<Option<LedgerTime>>,
     /// The last log entry that erased texts, or 0.
@@ -69,6 +70,7 @@ pub(super) struct LedgerMachine {
     has_new_reputations: bool,
     reputations: watch::Sender<()>,
     events: watch::Sender<u64>,
+    level: watch::Sender<Level>,
     due: watch::Sender<Option<LedgerTime>>,
     erased: watch::Sender<LogIndex>,
     next_erasure: watch::Sender<Option<LedgerTime>>,
@@ -89,6 +91,7 @@ impl LedgerMachine {
         traces: Option<Arc<Traces>>,
     ) -> (Self, LedgerProgress) {
         let (events, events_receiver) = watch::channel(0);
+        let (level, level_receiver) = watch::channel(Level::One);
         let (due, due_receiver) = watch::channel(None);
         let (erased, erased_receiver) = watch::channel(LogIndex(0));
         let (next_erasure, next_erasure_receiver) = watch::channel(None);
@@ -109,6 +112,7 @@ impl LedgerMachine {
             has_new_reputations: false,
             reputations,
             events,
+            level,
             due,
             erased,
             next_erasure,
@@ -120,6 +124,7 @@ impl LedgerMachine {
             machine,
             LedgerProgress {
                 events: events_receiver,
+                level: level_receiver,
                 due: due_receiver,
                 erased: erased_receiver,
                 next_erasure: next_erasure_receiver,
@@ -141,22 +146,12 @@ struct UnknownLevel {
     known: Level,
 }
 
-/// Like [`UnknownLevel`], for an entry that this version cannot even decode.
-#[derive(Debug, thiserror::Error)]
-#[error("the log has an entry of a newer version: install the version that the other nodes run")]
-struct NewerEntry(#[source] CodecError);
+fn unreadable(error: CodecError) -> MachineError {
+    tracing::error!(target: targets::PROCESS, %error, "cannot decode an entry");
+    MachineError::Unreadable
+}
 
 impl LedgerMachine {
-    fn unreadable(&self, error: CodecError) -> MachineError {
-        match &self.ledger {
-            Some(ledger) if ledger.core().level.doubts_members() => {
-                tracing::error!(target: crate::observe::targets::PROCESS, %error, "cannot decode an entry");
-                MachineError::Unreadable
-            }
-            _ => MachineError::new(NewerEntry(error)),
-        }
-    }
-
     fn check_level(&self, found: Level) -> Result<(), MachineError> {
         let known = self.known;
         if found <= known {
@@ -188,7 +183,7 @@ impl LedgerMachine {
 
     fn ask_for_hints(&self) {
         let ledger = self.ledger.as_ref();
-        let needs_hints = ledger.is_some_and(|it| it.committee().is_some() && it.core().level.has_hints());
+        let needs_hints = ledger.is_some_and(|it| it.committee().is_some());
         self.preparer.received.set_needs_hints(needs_hints);
     }
 }
@@ -204,6 +199,7 @@ impl Machine for LedgerMachine {
         self.outcomes = BallotOutcomes::default();
         self.metrics.loaded(&core);
         self.metrics.show_reputations(ledger.reputations());
+        self.level.send_replace(core.level);
         self.due.send_replace(ledger.next_due());
         self.erased.send_replace(ledger.last_erasure());
         self.next_erasure.send_replace(ledger.next_erasure_at());
@@ -228,7 +224,7 @@ impl Machine for LedgerMachine {
     ) -> Result<AppliedCommand, MachineError> {
         let prepared = self.prepared.pop_front().filter(|(at, _)| *at == entry.position);
         let (_, prepared) = prepared.ok_or_else(|| MachineError::new("applied before it was prepared"))?;
-        let PreparedEntry { entry: command, ballots } = prepared.map_err(|error| self.unreadable(error))?;
+        let PreparedEntry { entry: command, ballots } = prepared.map_err(unreadable)?;
         if let Command::RaiseLevel { to } = command.command {
             self.check_level(to)?;
         }
@@ -321,6 +317,8 @@ impl Machine for LedgerMachine {
             self.metrics.count_event(&event);
         }
         if let Some(ledger) = &self.ledger {
+            let level = ledger.core().level;
+            self.level.send_if_modified(|known| std::mem::replace(known, level) != level);
             let due = ledger.next_due();
             self.due.send_if_modified(|known| std::mem::replace(known, due) != due);
             let erased = ledger.last_erasure();

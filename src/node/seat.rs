@@ -80,9 +80,9 @@ struct SeatKeeper {
 
 impl SeatKeeper {
     async fn run(mut self, stop: CancellationToken) -> Result<()> {
-        let mut past = self.replica.raft.own_past();
+        let (mut past, mut level) = (self.replica.raft.own_past(), self.replica.progress.level.clone());
         let (mut epoch, mut read_at) = (self.newest_epoch()?, Instant::now());
-        self.guard_memory(&mut past).await?;
+        self.set_gate(&mut past).await?;
         loop {
             let (files, changed) = (self.files.clone(), Arc::clone(&self.replica.validators.committee_changed));
             let read = async move {
@@ -92,7 +92,8 @@ impl SeatKeeper {
             tokio::select! {
                 () = stop.cancelled() => return self.stop_validators().await,
                 reason = failure(&mut self.seats) => bail!("the validator failed: {reason}"),
-                Ok(()) = past.changed() => self.guard_memory(&mut past).await?,
+                Ok(()) = past.changed() => self.set_gate(&mut past).await?,
+                Ok(()) = level.changed() => self.set_gate(&mut past).await?,
                 () = changed.notified(), if read_at > Instant::now() => {
                     if self.newest_epoch()? != epoch {
                         read_at = Instant::now();
@@ -141,20 +142,22 @@ impl SeatKeeper {
         if is_other {
             tracing::info!(target: targets::NODE, key = key.map(|it| it.kid().to_string()), "the node has changed the key for its seat");
             self.replica.raft.set_seat(key.map(|it| it.to_bytes()));
-            self.guard_memory(past).await?;
+            self.set_gate(past).await?;
             self.start_validators()?;
         }
         Ok(())
     }
 
-    /// Keeps the seat silent until the members have said that the node was not set back. If it was, only a new key can sign.
-    async fn guard_memory(&self, past: &mut watch::Receiver<OwnPast>) -> Result<()> {
+    /// Keeps the seat silent until the cluster's level is served, and the members have said that the node was not set back.
+    /// If it was, only a new key can sign.
+    async fn set_gate(&self, past: &mut watch::Receiver<OwnPast>) -> Result<()> {
         let (gate, validators) = (self.replica.comparisons.gate(), &self.replica.validators);
         let remembers = match &*past.borrow_and_update() {
             OwnPast::Unknown => false,
             known => !has_forgotten(known, validators.key().map(|it| it.public())),
         };
-        spawn_blocking(move || gate.set_remembers(remembers)).await?;
+        let is_ready = remembers && self.replica.progress.level.borrow().is_served();
+        spawn_blocking(move || gate.set_ready(is_ready)).await?;
         validators.wake();
         Ok(())
     }

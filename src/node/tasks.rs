@@ -66,21 +66,20 @@ impl BackgroundTasks {
         witnesses: BTreeMap<NodeId, MemberAddresses>,
     ) {
         let leader = LeaderTasks {
-            levels: Arc::clone(&cluster.levels),
             raft: Arc::clone(&replica.raft),
             store: replica.store.clone(),
             clock: Arc::clone(&replica.clock),
         };
-        self.spawn(leader.clone().tick(replica.progress.due.clone()));
+        self.spawn_when_served(replica, leader.clone().tick(replica.progress.due.clone()));
         self.spawn(leader.clone().begin_incarnation());
-        self.spawn(leader.add_witnesses(witnesses));
+        self.spawn_when_served(replica, leader.add_witnesses(witnesses));
         self.spawn(hand_over_when_disk_is_unusable(
             Arc::clone(&replica.raft),
             Arc::clone(&cluster.reports),
             replica.store.clone(),
         ));
         self.spawn(Arc::clone(&cluster.levels).follow_members());
-        self.spawn(Arc::clone(&cluster.autopilot).run());
+        self.spawn_when_served(replica, Arc::clone(&cluster.autopilot).run());
     }
 
     fn compare_tables(&mut self, setup: &NodeSetup, replica: &LedgerReplica) {
@@ -118,6 +117,16 @@ impl BackgroundTasks {
     fn replicate_drafts(&mut self, replica: &LedgerReplica, edge: &Handle) {
         let _edge = edge.enter();
         self.spawn(Arc::clone(&replica.drafting).run());
+    }
+
+    /// Starts `work` once the cluster's level is served, so that it writes nothing under older rules.
+    fn spawn_when_served(&mut self, replica: &LedgerReplica, work: impl Future<Output = ()> + Send + 'static) {
+        let mut level = replica.progress.level.clone();
+        self.spawn(async move {
+            if level.wait_for(|level| level.is_served()).await.is_ok() {
+                work.await;
+            }
+        });
     }
 
     /// Runs `work` until it ends or the node stops.

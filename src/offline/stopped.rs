@@ -29,11 +29,8 @@ pub struct StoredData {
     pub has_run: bool,
     /// `None` if the records of the seat are damaged. The tables can still be restored.
     pub testimony: Option<SeatTestimony>,
-    /// `None` if an older version has read the data, which cannot apply its log.
-    #[serde(default)]
-    pub log_end: Option<LogEnd>,
+    pub log_end: LogEnd,
     /// The nodes that this one has found to be set back, unless the operator has ended that alarm.
-    #[serde(default)]
     pub set_back: BTreeSet<u64>,
 }
 
@@ -52,7 +49,7 @@ impl StoredData {
                 members: members::at(applied)?,
                 has_run: query::core(view)?.incarnation == identity.incarnation,
                 testimony: SeatTestimony::read(view).ok(),
-                log_end: Some(LogEnd::of(view, &LogTail::apply(view, applied, last_index, genesis)?)?),
+                log_end: LogEnd::of(view, &LogTail::apply(view, applied, last_index, genesis)?)?,
                 set_back: marked_as_set_back(dir)?,
             })
         })
@@ -60,7 +57,7 @@ impl StoredData {
 
     /// The index that the data reaches with its log.
     pub fn last_index(&self) -> u64 {
-        self.log_end.as_ref().map_or(self.position.index, |end| end.index)
+        self.log_end.index
     }
 }
 

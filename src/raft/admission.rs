@@ -9,9 +9,6 @@ pub trait Admission: Send + Sync + 'static {
     /// because a committed command that a node cannot read stops that node.
     fn admit(&self, from: NodeId, payload: &[u8], credential: &[u8]) -> Result<(), Decline>;
 
-    /// Returns true if leaders expect credentials with forwarded commands.
-    fn forwards_credentials(&self) -> bool;
-
     /// Returns true if this node follows a learner only after a voter has confirmed its promotion.
     fn doubts_learners(&self) -> bool;
 

@@ -78,7 +78,6 @@ impl PeerService for Handlers {
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
         let answer = match method {
             wire::CONTINUE => Ok(self.clone().replicate_after_proof(from, input)),
-            wire::REPLICATE => Ok(self.replicate(from, input, false)),
             _ => Err(unknown_method(method)),
         };
         future::ready(answer).boxed()
@@ -116,7 +115,7 @@ impl Handlers {
     }
 
     async fn append(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let request = match self.screening.append(from.node_id, &body, false).await {
+        let request = match self.screening.append(from.node_id, &body).await {
             Ok(request) => request,
             Err(rejection) => return self.reject(rejection),
         };
@@ -132,7 +131,7 @@ impl Handlers {
             let asked = asked.map_err(StreamError::Refused)?;
             let answers = async move {
                 let checked = self.screening.check_proof(from.node_id, asked, &next_frame(&mut input).await?).await;
-                checked.map(|()| self.replicate(from, input, true)).map_err(StreamError::Refused)
+                checked.map(|()| self.replicate(from, input)).map_err(StreamError::Refused)
             };
             let question = wire::encode(&wire::HistoryQuestion::V1(asked.1));
             Ok(stream::iter([Ok(question)]).chain(answers.try_flatten_stream()))
@@ -142,14 +141,14 @@ impl Handlers {
 
     /// Passes a stream of appends to the core, and returns the stream of answers. The stream ends after the first
     /// rejected append.
-    fn replicate(&self, from: Peer, input: FrameStream, is_proven: bool) -> FrameStream {
+    fn replicate(&self, from: Peer, input: FrameStream) -> FrameStream {
         let stop = Arc::new(Mutex::new(None));
-        let state = (input.enumerate(), self.screening.clone(), Arc::clone(&stop));
+        let state = (input, self.screening.clone(), Arc::clone(&stop));
         let requests = stream::unfold(state, move |(mut input, screening, stop)| async move {
             let request = match input.next().await? {
-                (number, Ok(frame)) => screening.append(from.node_id, &frame, number == 0 && !is_proven).await,
+                Ok(frame) => screening.append(from.node_id, &frame).await,
                 // The leader has closed the stream, so no node receives this refusal.
-                (_, Err(error)) => Err(PeerRefusal::new(RefusalCode::Malformed, error).into()),
+                Err(error) => Err(PeerRefusal::new(RefusalCode::Malformed, error).into()),
             };
             let keep = |rejection| *stop.lock() = Some(rejection);
             let request = request.map_err(keep).ok()?;

@@ -125,12 +125,10 @@ assert.notEqual(await asked(host, { to: 'cy' }), withdrawn);
 
 // A model with the same key copies a request, and has a friend approve it.
 const own = await asked(host, { to: 'di' });
-const model = await connect(aegis, identity, '/');
 const copy = { ...await ann.get(`/proposals/${own}/document`), electorate: ['demo-3'] };
-const { proposal_id: forged } = await model.ask('submit_proposal', copy);
+const forged = await (await agent('demo-1')).propose(copy);
 await friend.approve(await friend.read(forged));
 assert.equal(await asked(host, { to: 'di' }), own);
-await model.close();
 
 // A node shows it as approved, with the receipt of the copy.
 between.change = async (path, text) => {

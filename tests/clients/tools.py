@@ -1,6 +1,4 @@
-"""A model's client, the official one, calls the tools that the first released version of `aegis mcp` listed.
-
-They answer as they did then, by the protocol of 2026-07-28. `tools.mjs` calls the present ones.
+"""A model's client, the official one, calls the tools of `aegis mcp` by the protocol of 2026-07-28.
 
     python3 tools.py AEGIS ENDPOINT FOLDER-OF-AEGIS-DEV
 """
@@ -15,21 +13,6 @@ from mcp import ClientSession, StdioServerParameters
 from mcp.client.stdio import stdio_client
 
 AEGIS, ENDPOINT, FOLDER = sys.argv[1:]
-CALLED: set[str] = set()
-# Tools that only read, with what their answers have in them.
-READING = {
-    "list_proposals": "proposals",
-    "read_proposal": "digest",
-    "read_results": "participation",
-    "list_votes": "votes",
-    "list_rounds": "rounds",
-    "list_evidence": "evidence",
-    "list_decisions": "decisions",
-    "list_approvals": "approvals",
-    "read_approval": "run_sha256",
-    "list_agents": "agents",
-    "read_agent": "public_key",
-}
 
 
 class Agent:
@@ -60,8 +43,7 @@ async def agent(name: str, *flags: str) -> AsyncIterator[Agent]:
 async def main() -> None:
     """One proposes and asks, the other votes and approves."""
     async with agent("demo-1") as one, agent("demo-2", "--may-vote", "--may-approve") as two:
-        document = {"title": "Tea", "description": "", "type": "decision", "content": {}, "electorate": ["demo-2"]}
-        proposal = (await one.call("submit_proposal", **document, open=True))["proposal_id"]
+        proposal = (await one.call("propose", title="Tea", voters=["demo-2"]))["proposal_id"]
         await two.call("vote", id=proposal, answer="for")
         decided = await one.call("wait_for_decision", id=proposal, seconds=30)
         assert decided["decided"] and decided["results"]["certified"], decided
@@ -78,14 +60,7 @@ async def main() -> None:
         decided = await one.call("wait_for_decision", id=approval, seconds=30)
         assert decided["results"]["results"]["status"] == "implementation", decided
         assert await one.call("use_approval", id=approval) == {"go": True, "action": {"tea": 1}}
-
-        of_proposals = ["read_proposal", "read_results", "list_votes", "list_rounds", "list_evidence"]
-        about = dict.fromkeys(of_proposals, proposal)
-        about |= {"read_agent": "demo-1", "read_approval": approval}
-        for tool, member in READING.items():
-            answer = await two.call(tool, **({"id": about[tool]} if tool in about else {}))
-            assert member in answer, (tool, answer)
-        print("every former tool answers")
+        print("a proposal and an approval are decided")
 
 
 asyncio.run(main())

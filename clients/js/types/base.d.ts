@@ -87,8 +87,8 @@ export class BaseClient {
      *
      * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
      * depending on the method (options with the same rank are in an array of their own); or the credits for each
-     * option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
-     * reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or 0.99 in that case.
+     * option. With the method `confidence_weighted`, a vote costs reputation if its `reason` is shorter than the
+     * proposal's `reasonChars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
      * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
      * @overload
      * @param {Proposal} proposal
@@ -143,9 +143,9 @@ export class BaseClient {
      *
      * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
      *
-     * With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold` and the
-     * `max_rounds` that the category needs, unless the document has them. If its amount is in a tier, this adds the
-     * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
+     * With the method `confidence_weighted`, the node may ask for a `consensus_threshold` and `max_rounds` that keep the
+     * threshold in every round. If the amount is in a tier, it may ask for a `category` and the setting `absent`. This adds
+     * them, unless the document has them or `exact` is set.
      * @param {Members} document
      * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
      * @returns {Promise<string>}
@@ -267,6 +267,10 @@ export type Proposal = {
     terms: Members;
     ballot: Members;
     salts?: boolean;
+    reasonChars?: {
+        min: number;
+        min_if_sure: number;
+    };
 };
 /**
  * The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote.

@@ -42,7 +42,7 @@ ANSWER_MIN_S = 0.1
 AWAY = 0
 # After these statuses the next node is asked: this one has done nothing, or does not know whether it has.
 AGAIN = (AWAY, 429, 500, 502, 503, 504, 507)
-# Proxies and older nodes do not say whether a write may take effect. After these statuses it may.
+# Proxies do not say whether a write may take effect. After these statuses it may.
 IN_DOUBT = (500, 502, 504)
 
 # A short code has the first five groups of a ballot's code.
@@ -52,14 +52,6 @@ CATEGORIES = ("standard", "significant", "critical", "emergency")
 SIDES = ("for", "against", "abstain", "approve", "reject")
 # The member of a ballot that holds the answer, for each method that takes several options.
 SEVERAL = {"approval": "approvals", "budget": "approvals", "ranked_choice": "ranking", "condorcet": "ranking"}
-# The threshold of `confidence_weighted` if the author sets none, and the last round that needs a threshold.
-CONFIDENCE_THRESHOLD = Fraction("0.67")
-THRESHOLD_ROUNDS_MAX = 3
-# The first level of a cluster that knows seats and the other settings of the count.
-COUNTING_LEVEL = 6
-# With `confidence_weighted`, a vote costs reputation if its reason is shorter; so does certainty with the second.
-REASON_CHARS_MIN = 20
-SURE_REASON_CHARS_MIN = 50
 # The cluster keeps the `jti` of a refused request too, so a name has several.
 ATTEMPTS_MAX = 20
 # An erased document has this member, and no longer has the digest that was certified.
@@ -86,6 +78,7 @@ class Proposal(NamedTuple):
     terms: dict[str, Any]
     ballot: dict[str, Any]
     salts_reasons: bool = False
+    reason_chars: Mapping[str, int] | None = None
 
 
 class Receipt(NamedTuple):
@@ -146,8 +139,8 @@ class Client:
         """Reads an open proposal or approval, so that you can vote on it."""
         voting = self._voting(proposal)
         document = voting["document"]
-        salts = voting.get("salts_reasons", False)
-        read = Proposal(proposal, parse_json(document), voting["terms"], voting["ballot"], salts)
+        salts, reason_chars = voting.get("salts_reasons", False), voting.get("reason_chars")
+        read = Proposal(proposal, parse_json(document), voting["terms"], voting["ballot"], salts, reason_chars)
         stands_for = (read.ballot["proposal"], read.ballot["digest"])
         is_here = not self.genesis or read.ballot["aud"] == self._id()
         key = read.terms.get("joint_key")
@@ -166,8 +159,7 @@ class Client:
     def policy(self, category: str = "standard") -> dict[str, Any]:
         """Reads the policy that this agent's space uses for a category. It is one node's word."""
         chosen = (self._space() or {}).get("policies", {}).get(category)
-        listed = self.get("/policies")
-        for policy in listed["policies"] + listed.get("record_policies", []):
+        for policy in self.get("/policies")["policies"]:
             if policy["name"] == chosen if chosen else category in policy["categories"]:
                 return dict(policy)
         raise ValueError(f"there is no category {category!r}; use one of {', '.join(CATEGORIES)}")
@@ -226,8 +218,8 @@ class Client:
 
         An answer is `for`, `against`, `abstain` or an option; or a list of options, which are approved or ranked
         depending on the method (options with the same rank are in a list of their own); or the credits for each
-        option. With the method `confidence_weighted`, a vote with a `reason` of fewer than 20 characters costs
-        reputation, and so does a `confidence` of 0 or 1 with fewer than 50. The default is 1, or else 0.99.
+        option. With the method `confidence_weighted`, a vote costs reputation if its `reason` is shorter than the
+        proposal's `reason_chars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
         In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
 
         A dishonest node could show a secret vote as an open one. With `secret`, the answer is sent encrypted or
@@ -248,11 +240,11 @@ class Client:
             return Receipt(vote, code[:SHORT_CODE_CHARS]) if secret else vote
         if secret:
             raise Mismatch(f"the node shows {proposal.id} as an open vote, so nothing was signed")
-        is_weighed, length = proposal.terms["method"] == "confidence_weighted", len((reason or "").strip())
+        length, needed = len((reason or "").strip()), proposal.reason_chars
         if confidence is None:
-            confidence = 0.99 if is_weighed and length < SURE_REASON_CHARS_MIN else 1
-        if is_weighed and length < REASON_CHARS_MIN:
-            warnings.warn(f"a reason below {REASON_CHARS_MIN} characters costs reputation here", stacklevel=2)
+            confidence = 0.99 if needed and length < needed["min_if_sure"] else 1
+        if needed and length < needed["min"]:
+            warnings.warn(f"a reason below {needed['min']} characters costs reputation here", stacklevel=2)
         several = SEVERAL.get(proposal.terms["method"])
         if isinstance(answer, str) and answer not in SIDES and several:
             answer = [answer]
@@ -287,8 +279,8 @@ class Client:
 
         If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
 
-        With the method `confidence_weighted` in a category above `standard`, this adds the `consensus_threshold`
-        and the `max_rounds` that the category needs, unless the document has them. If its amount is in a tier,
+        With the method `confidence_weighted`, the node may ask for a `consensus_threshold` and `max_rounds` that
+        keep the threshold in every round. This adds them, unless the document has them. If its amount is in a tier,
         this adds the `category` and the setting `absent` that the tier needs, unless the document has them.
         """
         given = {
@@ -296,9 +288,6 @@ class Client:
             "absent": absent, "hold_s": hold_s,
         }  # fmt: skip
         chosen: dict[str, Any] = {setting: value for setting, value in given.items() if value is not None}
-        # The oldest clusters would ignore these settings.
-        if chosen and (self.get("/status").get("level") or {}).get("number", 1) < COUNTING_LEVEL:
-            raise ValueError(f"for {', '.join(chosen)}, the cluster must be at level {COUNTING_LEVEL} or later")
         if secret:
             chosen["results"] = "secret"
         if chosen:
@@ -310,7 +299,7 @@ class Client:
             document = {**document, "metadata": {**(document.get("metadata") or {}), "review": review}}
         if isinstance(_setting(document, "time_zone"), str):
             document = with_zone_offsets(document)
-        return self._propose_in_tier("/proposals", self._with_threshold(document), name).id
+        return self._propose_in_tier("/proposals", document, name).id
 
     def ask_approval(
         self, title: str, action: Mapping[str, Any], of: str | Sequence[str] = (), need: int = 0,
@@ -445,18 +434,7 @@ class Client:
         """Returns this agent's newest request for approval that has this name or fingerprint, and fits."""
         own = f"/proposals?type=approval&author={quote(self.agent, safe='')}"
         age = f"&within_s={math.ceil(lookback_s)}" if lookback_s < math.inf else ""
-        try:
-            return self._first_request(f"{own}&limit=1&name={quote(name, safe='')}{age}", fits, lookback_s)
-        except Refused as refused:
-            # Older nodes cannot search.
-            if refused.code != "invalid_query":
-                raise
-        return self._first_request(f"{own}&limit=200", fits, lookback_s)
-
-    def _first_request(
-        self, path: str, fits: Callable[[dict[str, Any]], bool], lookback_s: float
-    ) -> dict[str, Any] | None:  # fmt: skip
-        for found in self.each(path, "proposals"):
+        for found in self.each(f"{own}&limit=1&name={quote(name, safe='')}{age}", "proposals"):
             if time.time() - seconds_of(found["created_at"]) > lookback_s:
                 break
             name = found["metadata"].get("name") if isinstance(found.get("metadata"), dict) else None
@@ -606,40 +584,27 @@ class Client:
         spaces = self.each("/spaces", "spaces") if dot else ()
         return next((found for found in spaces if found["id"] == space), None)
 
-    def _with_threshold(self, document: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Adds the threshold that the category needs, and leaves out the rounds without a threshold."""
-        category = document.get("category") or "standard"
-        is_protected = category != "standard"
-        has_threshold = document.get("consensus_threshold") is not None or _setting(document, "threshold")
-        if document.get("method") != "confidence_weighted" or not (is_protected or has_threshold):
-            return document
-        if category not in CATEGORIES:
-            # The cluster refuses it, and says why.
-            return document
-        policy = self.policy(category)
-        needed = dict(document)
-        is_other_method = policy["method"] != "confidence_weighted"
-        if is_other_method and not has_threshold and Fraction(str(policy["threshold"])) > CONFIDENCE_THRESHOLD:
-            needed["consensus_threshold"] = policy["threshold"]
-        has_many_rounds = policy["max_rounds"] > THRESHOLD_ROUNDS_MAX
-        keeps_own = has_threshold and not (is_protected and policy.get("arbiter"))
-        keeps_policys = is_protected and is_other_method and not has_many_rounds
-        has_majority_round = is_other_method or has_many_rounds
-        if needed.get("max_rounds") is None and (keeps_policys or (keeps_own and has_majority_round)):
-            needed["max_rounds"] = THRESHOLD_ROUNDS_MAX
-        return needed
-
     def _propose_in_tier(self, path: str, document: Mapping[str, Any], name: str, finds: bool = True) -> Asked:
         """Submits a document. If the cluster says that its tier needs more, adds that and submits it again."""
         text = self._written(document)
         try:
-            return Asked(self._propose(path, text, name, finds), text)
+            return self._propose_completed(path, text, name, finds)
         except Refused as refused:
             raised = _with_tier(document, refused.problem.get("tier", {}).get("needs", {}))
             if raised == document:
                 raise
         text = self._written(raised)
-        return Asked(self._propose(path, text, name and sha256(f"{name}/tier"), finds), text)
+        return self._propose_completed(path, text, name and sha256(f"{name}/tier"), finds)
+
+    def _propose_completed(self, path: str, text: str, name: str, finds: bool) -> Asked:
+        """Submits a document. If the node says that it lacks fields, adds them and submits it again."""
+        try:
+            return Asked(self._propose(path, text, name, finds), text)
+        except Refused as refused:
+            completed = canonical(_with_needs(parse_json(text), refused.problem.get("needs", {})))
+            if completed == text:
+                raise
+        return Asked(self._propose(path, completed, name, finds), completed)
 
     def _propose(self, path: str, document: str, name: str, finds: bool = True) -> str:
         """With `finds`, returns an earlier proposal that has this name and this document."""
@@ -714,7 +679,7 @@ class Client:
         return decision
 
     def _voting(self, proposal: str) -> dict[str, Any]:
-        """Reads what a voter needs. Secret votes have a path of their own, since older clients cannot encrypt."""
+        """Reads what a voter needs. Secret votes have a path of their own."""
         try:
             return self.get(_path(proposal, "voting"))
         except Refused as refused:
@@ -738,13 +703,7 @@ class Client:
         """Returns the certificates that decided later committees."""
         epochs = range(1, self.get("/committee")["epoch"] + 1)
         committees = [self.get(f"/committee?epoch={epoch}") for epoch in epochs]
-        if found := [committee["certificate"] for committee in committees if "certificate" in committee]:
-            return found
-        # Nodes of version 0.3 and older do not send these certificates with the committee.
-        changes = self.each("/proposals?type=configuration_change", "proposals")
-        decided = [change["proposal_id"] for change in changes if change["certified"]]
-        found = [self._read(_path(proposal, "certificate")) for proposal in decided]
-        return [certificate for certificate in found if "next_committee" in agreed(certificate)["statement"]]
+        return [committee["certificate"] for committee in committees if "certificate" in committee]
 
     def _approved(self, asked: Asked) -> list[str]:
         """The agents that have approved, verified by the committee's certificate and their own signatures."""
@@ -857,6 +816,13 @@ def _problem(status: int, text: str) -> dict[str, Any]:
     return {"status": status, "detail": text, **(said if isinstance(said, dict) else {})}
 
 
+def _with_needs(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Adds the fields that a document lacks. A node may name a threshold only where the ledger refuses a low one."""
+    is_protected = document.get("category") not in (None, "standard")
+    fields = ("max_rounds", "consensus_threshold") if is_protected else ("max_rounds",)
+    return {**document, **{it: needs[it] for it in fields if it in needs and document.get(it) is None}}
+
+
 def _with_tier(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping[str, Any]:
     """Adds what a tier needs to a document. The author's choices stay, and no number of approvals is lowered."""
     raised = dict(document)
@@ -873,7 +839,7 @@ def _with_tier(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping
 
 
 def _with_salt_of(earlier: Mapping[str, Any], document: str) -> str:
-    """Replaces the salt of a document with that of an earlier proposal. Older clients added none."""
+    """Replaces the salt of a document with that of an earlier proposal, which may have none."""
     members = parse_json(document)
     metadata = members.pop("metadata")
     if not isinstance(metadata, dict):

@@ -172,7 +172,7 @@ class SharedState(_Member):
         return self._change(name, remove=item)
 
     def set(self, name: str, value: Any) -> Any:
-        # With this time, the write never replaces a later one if it is sent again. Older nodes give none.
+        # With this time, the write never replaces a later one if it is sent again. A new register has none.
         time_ms = self._get(_shared_path(name)).get("write_time_ms")
         return self._change(name, set=value, **({} if time_ms is None else {"time_ms": time_ms}))
 

@@ -80,7 +80,6 @@ class NotApproved(AegisError):
         if "proposal_id" in approval:
             super().__init__(f"{approval['proposal_id']} has the status {approval['status']}")
             return
-        # Absent in answers of older nodes.
         reasons: Mapping[str, str] = approval.get("reasons", {})
         refused = ", ".join(f"{who} ({reasons[who]})" if who in reasons else who for who in approval["refused_by"])
         silent = ", ".join(approval["awaits"])

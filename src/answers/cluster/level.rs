@@ -26,9 +26,9 @@ pub struct LevelStatus {
     pub older_policies: Vec<Name>,
 }
 
-/// The answer of a node that is too old to report the cluster's level.
+/// A node's status lacks the cluster's level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the node runs an older version, which does not report the cluster's level")]
+#[error("the node does not report the cluster's level")]
 pub struct LevelUnknown;
 
 /// A node that keeps the cluster from rising to the next level.

@@ -102,6 +102,7 @@ pub(super) async fn accept(edge: &Arc<Edge>, request: &Parts) -> Result<(Reply, 
     let mut parameters = Query::parse(request.uri.query())?;
     let from = parameters.take_parsed("from", "<index>.<ordinal>", |from| from.parse().ok())?;
     parameters.finish()?;
+    edge.service.check_is_served().await?;
     let consistency = if edge.settings.reads_need_token { Consistency::Linearizable } else { Consistency::Stale };
     let view = edge.service.backend.view(consistency).await?;
     let filter = EventFilter { from, ..EventFilter::default() };

@@ -6,7 +6,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_answers::schema;
 use aegis_drafting::DraftingError;
-use aegis_ledger::query;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
@@ -115,9 +114,9 @@ pub(crate) async fn drafts(call: &Call) -> HandlerResult {
 
 /// Download the list of deleted drafts
 ///
-/// Has a line with the ids of each draft or comment that was deleted, and of each draft that was submitted. From level 7
-/// on, it also names deleted passages and shared objects. With this list, `aegis restore` leaves out what was deleted or
-/// erased after an older backup.
+/// Has a line with the ids of each draft or comment that was deleted, and of each draft that was submitted. It also
+/// names deleted passages and shared objects. With this list, `aegis restore` leaves out what was deleted or erased after
+/// an older backup.
 #[utoipa::path(
     get,
     path = aegis_answers::cluster::DRAFT_DELETIONS.template(),
@@ -130,9 +129,7 @@ pub(crate) async fn drafts(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn draft_deletions(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
-    let view = call.backend().view(Consistency::Stale).await?;
-    let level = query::core(&*view.archive)?.level;
-    let lines = Arc::clone(call.backend().drafting()).deletions(level).await?;
+    let lines = Arc::clone(call.backend().drafting()).deletions().await?;
     Ok(download(lines.map_ok(Bytes::from)))
 }
 

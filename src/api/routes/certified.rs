@@ -177,7 +177,7 @@ fn not_certified_yet(no: ProposalNo, ordinal: Ordinal) -> Problem {
         ("id" = String, Path, description = "The proposal's id", example = "prop_12345"),
         OfRound,
         ("justifications" = Option<bool>, Query, description = "Whether to include the voters' justifications, unless they were erased"),
-        ("author_signature" = Option<bool>, Query, description = "Whether to include the author's signature. Verifiers of version 0.4 and older refuse such a bundle."),
+        ("author_signature" = Option<bool>, Query, description = "Whether to include the author's signature."),
         super::parameters::ConsistencyParameter,
     ),
     responses(

@@ -182,7 +182,7 @@ pub(crate) async fn hold_level(call: &Call) -> HandlerResult {
 
 /// Compare the tables of all nodes
 ///
-/// Every node computes the digest of its tables after the same log entry. Needs level 6.
+/// Every node computes the digest of its tables after the same log entry.
 #[utoipa::path(
     post,
     path = aegis_answers::cluster::COMPARE.template(),

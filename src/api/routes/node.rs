@@ -107,7 +107,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
             rises_in_s: status.level.rises_in.map(|left| left.as_secs()),
             older_policies,
         }),
-        deciders: Some(Deciders::read(&*view.archive, &core)?),
+        deciders: Some(Deciders::read(&*view.archive)?),
         has_drafts: backend.drafting().is_used(),
     };
     Ok(Reply::json(&body).at(view.index))

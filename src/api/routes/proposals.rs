@@ -2,14 +2,14 @@
 
 use aegis_answers::bundle::AuthorSignatureAnswer;
 use aegis_answers::proposals::{
-    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalState, ProposalSubmitted, SECRET_VOTE, SecretRound,
-    SecretVoting, Voting,
+    BallotForm, ChoiceRule, Proposal, ProposalList, ProposalState, ProposalSubmitted, ReasonLengths, SECRET_VOTE,
+    SecretRound, SecretVoting, Voting,
 };
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
-    Archive, ArchiveError, FrozenTerms, LedgerTime, Method, Outcome, Principal, ProblemCode, ProposalNo,
-    ProposalRecord, ProposalType, Refusal, Status, query,
+    Archive, ArchiveError, EXTREME_CONFIDENCE_CHARS_MIN, FrozenTerms, JUSTIFICATION_CHARS_MIN, LedgerTime, Method,
+    Outcome, Principal, ProblemCode, ProposalNo, ProposalRecord, ProposalType, Refusal, Status, query,
 };
 
 use super::submission;
@@ -250,10 +250,13 @@ pub(crate) async fn voting(call: &Call) -> HandlerResult {
 async fn read_voting(call: &Call, no: ProposalNo, consistency: Consistency) -> HandlerResult {
     let view = call.read(consistency).await?;
     let (frozen, ballot) = open_vote(call, &*view.archive, no)?;
+    let is_weighed = frozen.method == Method::ConfidenceWeighted;
     let body = Voting {
         document: document_text(&*view.archive, no)?,
         // Released verifiers count the characters of a reason with this method, so a salt would change its weight.
-        salts_reasons: query::core(&*view.archive)?.level.erases_texts() && frozen.method != Method::ConfidenceWeighted,
+        salts_reasons: !is_weighed,
+        reason_chars: is_weighed
+            .then_some(ReasonLengths { min: JUSTIFICATION_CHARS_MIN, min_if_sure: EXTREME_CONFIDENCE_CHARS_MIN }),
         terms: frozen.terms(),
         ballot,
     };

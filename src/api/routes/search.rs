@@ -3,7 +3,7 @@
 use aegis_answers::search::{FoundAgent, SearchHit, SearchResults, TextKind};
 use aegis_answers::{Text, Time, schema};
 use aegis_ledger::query::{self, ProposalFilter};
-use aegis_ledger::{Archive, ArchiveError, Category, Level};
+use aegis_ledger::{Archive, ArchiveError, Category};
 
 use crate::problem::Problem;
 use crate::requests::time::parse_time;
@@ -46,21 +46,10 @@ const AGENTS_SEARCHED_MAX: usize = 100_000;
 )]
 pub(crate) async fn search(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let (mut search, has_chosen_kinds) = search_of(&mut parameters)?;
+    let search = search_of(&mut parameters)?;
     let page = parameters.page::<SearchPosition>()?;
     let consistency = parameters.finish()?;
-    call.answer(consistency, move |archive: &dyn Archive| {
-        let level = query::core(archive)?.level;
-        // Reasons have rows of their own only from this level on.
-        if !level.erases_texts() && search.kinds.reasons {
-            if has_chosen_kinds {
-                return Err(Problem::level_too_low(Level::first(Level::erases_texts), level));
-            }
-            search.kinds.reasons = false;
-        }
-        answer(archive, &search, &page)
-    })
-    .await
+    call.answer(consistency, move |archive: &dyn Archive| answer(archive, &search, &page)).await
 }
 
 fn answer(
@@ -115,8 +104,7 @@ fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAge
     Ok(found)
 }
 
-/// Reads what to search for, and whether the caller has chosen what kinds of texts to search.
-fn search_of(parameters: &mut Query<'_>) -> Result<(Search, bool), Problem> {
+fn search_of(parameters: &mut Query<'_>) -> Result<Search, Problem> {
     let text = parameters.take("q").unwrap_or_default();
     let pattern = SearchPattern::parse(&text);
     let pattern =
@@ -142,6 +130,5 @@ fn search_of(parameters: &mut Query<'_>) -> Result<(Search, bool), Problem> {
         || until.is_some();
     // All other filters are about proposals.
     let default = SearchedTexts { titles: true, texts: true, reasons: true, agents: !is_filtered };
-    let search = Search { pattern, kinds: chosen.unwrap_or(default), proposals, category, since, until, voter };
-    Ok((search, chosen.is_some()))
+    Ok(Search { pattern, kinds: chosen.unwrap_or(default), proposals, category, since, until, voter })
 }

@@ -8,7 +8,7 @@ use aegis_crypto::{Hasher, JsonLimits, from_slice_strict};
 use aegis_http::Holder;
 use aegis_ledger::{
     AgentId, Archive, Command, DEFAULT_SPACE, ErasureNo, LogIndex, Name, Ordered, Principal, ProblemCode, ProposalNo,
-    ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId, query,
+    ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId,
 };
 use bytes::Bytes;
 use http::header::AUTHORIZATION;
@@ -170,10 +170,6 @@ impl Call {
     pub(crate) async fn read(&self, consistency: Consistency) -> Result<LedgerView, Problem> {
         let view = self.backend().view(consistency).await?;
         let read_access = self.authorize_read(&view)?;
-        // Below level 3, votes cannot be hidden, so a caller who may read all spaces may read everything.
-        if read_access.sees_all() && !query::core(&*view.archive)?.level.reads_settings() {
-            return Ok(view);
-        }
         let LedgerView { archive, index } = view;
         Ok(LedgerView { archive: Box::new(Visible::new(archive, read_access)), index })
     }

@@ -138,6 +138,9 @@ async fn run(
     let matched = MatchedRoute { path, param, operators_read_all, description };
     let call = Call::new(Arc::clone(edge), client, head, matched, body);
     let handled = async {
+        if !route.is_at_every_level {
+            call.service().check_is_served().await?;
+        }
         if let Some(role) = route.role {
             call.service().require_role(&call.caller(), role).await?;
         }

@@ -31,6 +31,8 @@ pub(crate) struct Route {
     pub(crate) role: Option<TokenRole>,
     /// Whether an operator's token reads the data of all spaces here, and not only what it may read elsewhere.
     pub(crate) operators_read_all: bool,
+    /// Whether the route also answers while the cluster's level is not served.
+    pub(crate) is_at_every_level: bool,
     pub(crate) handler: Handler,
     /// The handler's description. The operations that the ledger declares have none.
     pub(crate) description: Option<fn() -> Operation>,
@@ -47,6 +49,7 @@ impl Route {
             time_limit: RouteTimeout::Request,
             role: None,
             operators_read_all: false,
+            is_at_every_level: false,
             handler,
             description: None,
         }
@@ -81,6 +84,10 @@ impl Route {
 
     pub(crate) fn open_to_operators(self) -> Self {
         Self { operators_read_all: true, ..self }
+    }
+
+    pub(crate) fn at_every_level(self) -> Self {
+        Self { is_at_every_level: true, ..self }
     }
 
     /// The whole path, as in the OpenAPI document.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
-    Archive, CastReceipt, FrozenTerms, Level, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot, Refusal, query,
+    Archive, CastReceipt, FrozenTerms, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot, Refusal, query,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature};
@@ -72,7 +72,6 @@ impl Service {
             let key = known(self.signer_key(identity, &signer).await?, &signer)?;
             verify(&*self.backend, &SecretVotes::new(), (ballot, key))?
         };
-        self.check_level(ballot.signed.level()).await?;
         identity.identify(&Principal::Agent(signer.agent));
         if let Err(exceeded) = self.rates.admit_write(identity) {
             self.only_first_ballots(identity, vec![Ok(ballot.clone())], exceeded).await?;
@@ -138,14 +137,8 @@ impl Service {
     pub(crate) async fn cast_all(
         &self,
         identity: &CallerIdentity,
-        mut ballots: Vec<Result<ReceivedBallot, Problem>>,
+        ballots: Vec<Result<ReceivedBallot, Problem>>,
     ) -> Result<(Option<LogIndex>, Vec<Result<CastReceipt, Problem>>), Problem> {
-        for ballot in &mut ballots {
-            let needed = ballot.as_ref().map_or(Level::One, |ballot| ballot.signed.level());
-            if let Err(problem) = self.check_level(needed).await {
-                *ballot = Err(problem);
-            }
-        }
         let mut ballots = self.check_signatures(identity, ballots).await?;
         if let Err(exceeded) = self.rates.admit_write(identity) {
             ballots = self.only_first_ballots(identity, ballots, exceeded).await?;

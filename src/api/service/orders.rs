@@ -102,7 +102,6 @@ impl Service {
         };
         let (backend, view) = (&self.backend, self.backend.view(consistency).await?);
         verify_order(&*view.archive, backend.genesis(), backend.signatures(), &checked, order)?;
-        self.check_level(checked.level).await?;
         self.check_bearer(caller, &checked.signer.principal()).await?;
         Ok(checked)
     }

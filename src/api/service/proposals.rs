@@ -3,8 +3,7 @@
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Typ};
 use aegis_ledger::{
-    AgentId, AnswerVisibility, Command, Document, Entry, Level, LogIndex, Principal, ProposalSettings, Receipt,
-    Refusal, RequestKey, query,
+    AgentId, Command, Document, Entry, LogIndex, Principal, Receipt, Refusal, RequestKey, ThresholdNeeds, query,
 };
 
 use super::keys::{ClaimedSigner, bad_signature, check_jti, parse};
@@ -39,13 +38,16 @@ impl Service {
         if document.len() > TEXT_BYTES_MAX {
             return Err(Problem::document_too_large(document.len(), TEXT_BYTES_MAX));
         }
-        self.check_level(needed_level(&Document::parse(&document)?)).await?;
+        let parsed = Document::parse(&document)?;
         let is_large = document.len() >= LARGE_BYTES;
         let entry = Entry {
             principal,
             request: Some(request),
             command: Command::Propose { document, signature: signature.clone() },
         };
+        if signature.is_some() && parsed.may_need_threshold() {
+            self.check_threshold(&parsed, &entry).await?;
+        }
         let refused = if is_large { self.backend.refusal(&entry).await } else { None };
         match refused {
             Some(refused) if is_first => {
@@ -58,6 +60,22 @@ impl Service {
             }
             None => self.submit(caller, entry, signature.as_deref()).await,
         }
+    }
+
+    /// Fails if a document lacks fields to keep its threshold, unless the ledger has answered this very request before.
+    async fn check_threshold(&self, document: &Document, entry: &Entry) -> Result<(), Problem> {
+        let view = self.backend.view(Consistency::Linearizable).await?;
+        let archive = &*view.archive;
+        // The author's own space counts, so the refusal shows no policy of another one.
+        let space = match &entry.principal {
+            Principal::Agent(author) => query::space_of_agent(archive, author)?,
+            _ => None,
+        };
+        let needs = document.threshold_needs(query::policies(archive)?.chosen(space.as_ref(), document.category));
+        if needs == ThresholdNeeds::default() || query::answer(archive, entry)?.is_some() {
+            return Ok(());
+        }
+        Err(Problem::lacks_threshold(needs))
     }
 
     /// Adds the author's space to the document if it is absent. Authors who sign their document must name the space
@@ -81,14 +99,7 @@ impl Service {
         digest: Digest,
     ) -> Result<(Principal, RequestKey), Problem> {
         let statement = parse(jws, Typ::PROPOSAL)?;
-        let claims: ProposalClaims = match statement.plain_claims() {
-            Ok(claims) => claims,
-            Err(_) => {
-                let claims = statement.claims().map_err(bad_signature)?;
-                self.check_level(Level::first(Level::accepts_common_claims)).await?;
-                claims
-            }
-        };
+        let claims: ProposalClaims = statement.claims().map_err(bad_signature)?;
         let cluster_id = self.backend.genesis().cluster_id();
         if claims.aud != cluster_id {
             return Err(Refusal::mismatch("aud", claims.aud, cluster_id).into());
@@ -106,19 +117,6 @@ impl Service {
         let principal = Principal::Agent(signer.agent);
         self.check_bearer(caller, &principal).await?;
         Ok((principal, caller.key_from_statement("jti", &claims.jti)?))
-    }
-}
-
-/// Returns the first level at which the ledger does everything that a document asks for. At older levels it would
-/// ignore that a vote is secret, and publish the ballots, or count them by other rules.
-fn needed_level(document: &Document) -> Level {
-    let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST);
-    match settings {
-        Ok(settings) if !settings.counting.is_default() || settings.time_zone.is_some() => {
-            Level::first(Level::has_counting_settings)
-        }
-        Ok(settings) if settings.results == AnswerVisibility::Secret => Level::first(Level::has_secret_votes),
-        _ => document.level(),
     }
 }
 

@@ -244,7 +244,7 @@ impl Service {
         let mut read_access = ReadAccess::everything();
         if self.token_settings.reads_need_token {
             read_access.voter = self.find_read_access(identity, token, view)?.voter;
-        } else if token.is_some() && core.level.reads_settings() {
+        } else if token.is_some() {
             // Everybody may read here, so an invalid token does not matter.
             let found = self.find_read_access(identity, token, view).ok();
             read_access.voter = found.and_then(|found| found.voter);

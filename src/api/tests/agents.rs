@@ -1,7 +1,6 @@
 //! Agents, their keys, their tokens and their rights.
 
 use aegis_crypto::{Typ, jws};
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -81,17 +80,14 @@ async fn invalid_registrations_are_refused_with_codes() {
 }
 
 #[tokio::test]
-async fn level_2_accepts_attestations_with_an_audience_list() {
-    let world = ApiWorld::at(Level::One).await;
+async fn an_attestation_can_have_an_audience_list() {
+    let world = ApiWorld::new().await;
     let mut body = attested(&world, 1);
     let mut claims = serde_json::to_value(world.registration_claims(1)).unwrap();
     claims["aud"] = json!([claims["aud"]]);
     let sign = |key: u32| jws::sign(Typ::REGISTRATION, &secret(key), &claims).unwrap();
     body["attestation"] = sign(REGISTRAR).into();
     body["proof"] = sign(1).into();
-    let reply = world.admin("/agents", &body).await;
-    reply.problem(401, "bad_signature");
-    world.at_least(Level::Two);
     let reply = world.admin("/agents", &body).await;
     assert_eq!(reply.ok(201)["attested"], true);
 }
@@ -341,7 +337,6 @@ async fn administrator_operations_refuse_other_callers() {
 async fn an_agent_can_sign_with_any_of_its_valid_keys() {
     const PHONE: u32 = 50;
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Two);
     let proposal = world.propose().await;
     let vote = async |choice| {
         let vote = ballot(PHONE, &world.vote(1, &proposal, choice).await);
@@ -396,13 +391,4 @@ async fn token_changes_apply_on_all_nodes_at_once() {
     let propose = |token: String| world.post("/proposals").token(&token).json(&document(json!({}))).send();
     propose(issued).await.ok(201);
     propose(ended).await.problem(401, "unauthenticated");
-}
-
-#[tokio::test]
-async fn level_1_refuses_the_weight_0() {
-    let world = ApiWorld::at(Level::One).await;
-    let mut body = attested(&world, 1);
-    body["weight"] = json!(0);
-    let reply = world.admin("/agents", &body).await;
-    reply.problem(422, "invalid_field");
 }

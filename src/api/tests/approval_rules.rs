@@ -2,7 +2,6 @@
 
 use aegis_crypto::claims::OverrideClaims;
 use aegis_crypto::{Digest, Typ, jws};
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -11,7 +10,6 @@ use crate::support::world::*;
 /// rule.
 async fn with_a_rule() -> ApiWorld {
     let world = ApiWorld::with_agents(6).await;
-    world.at_least(Level::Three);
     for (n, group) in [(2, "ops"), (3, "ops"), (4, "ops"), (5, "managers")] {
         let path = format!("/agents/a{n}/groups");
         world.admin(&path, &json!({"group": group})).await.done();

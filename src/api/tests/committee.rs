@@ -5,7 +5,7 @@ use std::sync::Arc;
 use aegis_api::Contradiction;
 use aegis_crypto::note::{CheckpointBody, Note};
 use aegis_crypto::{Committee, Digest, SeatNo};
-use aegis_ledger::{Level, Ordered, Ordinal, acts};
+use aegis_ledger::{Ordered, Ordinal, acts};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
@@ -282,7 +282,6 @@ async fn members_who_cannot_read_the_default_space_can_follow_the_committees() {
     let proposal = open.propose_with(change).await;
     open.approve(&proposal, 1).await;
     let certificate = open.certify(1);
-    open.at_least(Level::Two);
     let create = acts::CreateSpace { space: "board".parse().unwrap(), public: false };
     let order = open.order("administrator", &Ordered::Act(create.into()));
     let signature = sign_command(ADMINISTRATOR, &order);

@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use aegis_ledger::Level;
 use http::{Method, StatusCode};
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -45,7 +44,6 @@ fn operations(document: &Value) -> Vec<CheckedOperation<'_>> {
 /// A node with one object of each kind that a path can name.
 async fn world_with_data() -> ApiWorld {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Six);
     let space = json!({"space": "board", "public": true});
     world.admin("/spaces", &space).await.done();
     world.token("a1").await;

@@ -69,7 +69,7 @@ async fn rows_read<T>(world: &ApiWorld, request: impl Future<Output = T>) -> u64
 
 /// Returns the rows that each route reads for a member of the oldest space, beside this many other spaces.
 async fn costs(other_spaces: u32) -> BTreeMap<String, u64> {
-    let world = ApiWorld::at(Level::LATEST).await;
+    let world = ApiWorld::new().await;
     world.register(2);
     let board = BoardClient::within(world).await;
     let (world, (member, token)) = (&board.world, &board.members[0]);
@@ -124,7 +124,7 @@ async fn a_space_does_not_pay_for_the_others() {
 
 #[tokio::test]
 async fn a_replay_of_events_skips_those_of_other_spaces() {
-    let board = BoardClient::within(ApiWorld::at(Level::LATEST).await).await;
+    let board = BoardClient::within(ApiWorld::new().await).await;
     let world = &board.world;
     let first = board.propose().await;
     add_space(world, 1, 250, 19);

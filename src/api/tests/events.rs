@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_ledger::{Change, Level, Table, key};
+use aegis_ledger::{Change, Table, key};
 use futures::{SinkExt as _, StreamExt as _};
 use http::{Method, StatusCode};
 use serde_json::{Value, json};
@@ -487,7 +487,6 @@ async fn events_need_a_token_if_reads_do() {
 #[tokio::test]
 async fn only_members_get_events_of_a_private_space() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Two);
     let create = json!({"space": "board", "public": false});
     world.admin("/spaces", &create).await.done();
     let agent = json!({"space": "board", "name": "B", "type": "human", "public_key": jwk(11)});
@@ -504,7 +503,6 @@ async fn only_members_get_events_of_a_private_space() {
 #[tokio::test]
 async fn a_removed_member_gets_no_later_event() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Two);
     world.admin("/spaces", &json!({"space": "board", "public": false})).await.done();
     let mut members = Vec::new();
     for key in [11, 12] {

@@ -8,7 +8,6 @@ use crate::support::world::*;
 #[tokio::test]
 async fn the_default_policies_are_listed_with_all_rules() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Two);
     let all = world.read("/policies").await["policies"].clone();
     let names: Vec<_> = all.as_array().unwrap().iter().map(|policy| &policy["name"]).collect();
     assert_eq!(names, ["critical", "emergency", "safety", "safety-critical", "significant", "standard"]);

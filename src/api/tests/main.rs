@@ -18,6 +18,7 @@ mod first_vote;
 mod governance;
 mod hostile;
 mod input;
+mod levels;
 mod limits;
 mod meetings;
 mod observed;

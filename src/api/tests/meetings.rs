@@ -105,7 +105,7 @@ fn vote_of_six(level: Level, answers: &[&str]) -> (Room, ProposalNo) {
     room.give_proxy(6, 5);
     room.open(no);
     room.cast(no, answers);
-    room.world = room.world.at_least(Level::LATEST);
+    room.world = room.world.raised_to(Level::LATEST);
     room.world.restart();
     (room, no)
 }

@@ -1,6 +1,5 @@
 //! Members by name: the list follows every change, and shows nothing of a private space to others.
 
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::board::BoardClient;
@@ -17,7 +16,6 @@ fn names(list: &Value) -> Vec<&str> {
 }
 
 async fn change(board: &BoardClient, member: usize, what: &str, body: Value) {
-    board.world.at_least(Level::Three);
     let path = format!("/agents/{}/{what}", board.members[member].0);
     board.world.admin(&path, &body).await.done();
 }

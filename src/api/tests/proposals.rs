@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering::SeqCst;
 
 use aegis_crypto::Digest;
 use aegis_crypto::claims::{CommandClaims, OrderClaims};
-use aegis_ledger::{Level, Ordered, Step, Terms};
+use aegis_ledger::{Ordered, Step, Terms};
 use serde_json::{Value, json};
 
 use crate::statements::b64;
@@ -16,7 +16,6 @@ use crate::votes::walk;
 #[tokio::test]
 async fn a_proposal_is_submitted_and_read() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Two);
     let token = world.token("a1").await;
     let raw = r#" {"type":"decision", "title":"Where to meet", "content":{"budget":1e3,"a":1.50},
         "description":"In spring.", "voting_deadline":null, "metadata":{"ref":"x"}} "#;
@@ -95,7 +94,6 @@ async fn the_ballot_claims_come_from_the_nodes_own_state() {
 #[tokio::test]
 async fn results_show_how_a_vote_was_decided() {
     let world = ApiWorld::with_agents(4).await;
-    world.at_least(Level::Two);
     let body = document(json!({"open": true, "electorate": ["a1", "a2", "a3"], "voting_period_s": 3600}));
     let submitted = world.admin("/proposals", &body).await.ok(201);
     assert_eq!(submitted["status"], "voting");
@@ -521,7 +519,6 @@ async fn unknown_proposals_are_not_found() {
 #[tokio::test]
 async fn a_large_refused_proposal_leaves_a_small_log_entry() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Three);
     let body = json!({
         "title": "Refused", "description": "", "type": "decision", "open": true,
         "content": {"text": "x".repeat(50_000)}, "electorate": ["nobody"],
@@ -536,4 +533,32 @@ async fn a_large_refused_proposal_leaves_a_small_log_entry() {
     let again = ask().await;
     again.problem(404, "unknown_agent");
     assert_eq!(again.index(), first.index());
+}
+
+#[tokio::test]
+async fn the_refusal_of_a_signed_proposal_names_what_keeps_its_threshold() {
+    let world = ApiWorld::with_agents(3).await;
+    for (fields, needs) in [
+        (json!({"consensus_threshold": 0.9}), json!({"max_rounds": 3})),
+        (json!({"category": "critical"}), json!({"consensus_threshold": "0.8", "max_rounds": 3})),
+    ] {
+        let (mut body, jti) = (document(fields.clone()), fields.to_string().len().to_string());
+        body["method"] = json!("confidence_weighted");
+        let refused = submit_signed(&world, &body, world.sign_proposal(1, &body, &jti)).await;
+        refused.problem(422, "policy_violation");
+        assert_eq!(refused.json()["needs"], needs);
+        body.as_object_mut().unwrap().extend(needs.as_object().unwrap().clone());
+        submit_signed(&world, &body, world.sign_proposal(1, &body, &jti)).await.ok(201);
+    }
+}
+
+#[tokio::test]
+async fn a_voter_is_told_how_long_a_reason_must_be() {
+    let world = ApiWorld::with_agents(3).await;
+    for (method, expected) in
+        [("confidence_weighted", json!({"min": 20, "min_if_sure": 50})), ("simple_majority", Value::Null)]
+    {
+        let proposal = world.propose_with(json!({"method": method, "open": true})).await;
+        assert_eq!(world.read(&format!("/proposals/{proposal}/voting")).await["reason_chars"], expected);
+    }
 }

@@ -1,7 +1,6 @@
 //! Checks what tokens with a role can do, for each operation.
 
 use aegis_api::openapi;
-use aegis_ledger::Level;
 use http::Method;
 use serde_json::{Value, json};
 
@@ -17,7 +16,6 @@ async fn bearer(world: &ApiWorld, role: &str) -> String {
 #[tokio::test]
 async fn operations_accept_only_the_documented_roles() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Two);
     world.propose().await;
     let appoint = world.admin("/agents/a2/operator", &json!({})).await;
     appoint.done();
@@ -62,7 +60,6 @@ async fn operations_accept_only_the_documented_roles() {
 #[tokio::test]
 async fn role_tokens_cannot_submit_proposals() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Two);
     let token = bearer(&world, "operator").await;
     let refused = world.post("/proposals").token(&token).json(&document(json!({})));
     let detail = refused.send().await.problem(403, "forbidden");
@@ -76,7 +73,6 @@ async fn role_tokens_cannot_submit_proposals() {
 #[tokio::test]
 async fn a_reader_token_allows_reads() {
     let world = ApiWorld::with_settings(|settings| settings.reads_need_token = true).await;
-    world.at_least(Level::Two);
     let token = bearer(&world, "reader").await;
     world.get("/proposals").send().await.problem(401, "unauthenticated");
     world.get("/proposals").token(&token).send().await.ok(200);
@@ -87,13 +83,10 @@ async fn a_reader_token_allows_reads() {
 
 #[tokio::test]
 async fn tokens_are_listed_without_their_secrets() {
-    let world = ApiWorld::at(Level::One).await;
+    let world = ApiWorld::new().await;
     world.register(1);
     let request = json!({"role": "reader", "name": "wall", "expires_at": "2100-01-01T00:00:00Z"});
-    // Clusters at level 1 refuse the command, since older nodes could not read it.
-    world.admin("/tokens", &request).await.problem(409, "level_too_low");
     world.token("a1").await;
-    world.at_least(Level::Two);
     world.admin("/tokens", &request).await.ok(201);
     let list = world.get("/tokens").token(ADMIN).send().await.ok(200);
     let tokens = list["tokens"].as_array().unwrap();

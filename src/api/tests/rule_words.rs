@@ -290,7 +290,7 @@ fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
 
 #[test]
 fn every_short_vote_and_every_method_of_an_author_ends_as_its_ballot_says() {
-    let (mut world, mut lacking) = (World::at(Level::LATEST).and_agents(7), 0);
+    let (mut world, mut lacking) = (World::new().and_agents(7), 0);
     let change = json!({"action": "restrict", "target": "a7", "voting_period_s": 60});
     for document in [json!({}), json!({"voting_period_s": 60}), change] {
         let no = world.propose_with(document).unwrap();

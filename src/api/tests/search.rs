@@ -1,7 +1,6 @@
 //! Search over HTTP.
 
 use aegis_crypto::Digest;
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::board::BoardClient;
@@ -34,16 +33,10 @@ fn place(found_in: &str, passage: &str) -> (String, String) {
 
 #[tokio::test]
 async fn titles_texts_reasons_and_agents_are_found() {
-    let world = ApiWorld::at(Level::Three).await;
+    let world = ApiWorld::new().await;
     world.register(3);
     let benches = json!({"title": "New benches", "description": "In the park", "open": true});
     let first = world.propose_with(benches.clone()).await;
-    // Below level 4, only reasons cannot be searched.
-    let found = world.read("/search?q=bench").await;
-    assert_eq!(places(&found), [place("title", "New benches")]);
-    let refused = world.get("/search?q=bench&in=reasons").send().await;
-    refused.problem(409, "level_too_low");
-    world.at_least(Level::Four);
 
     vote_because(&world, 1, &first, "A bench in the shade").await;
     vote_because(&world, 2, &first, "Too many Bänche?").await;
@@ -96,7 +89,6 @@ async fn titles_texts_reasons_and_agents_are_found() {
 async fn strangers_find_nothing_of_a_private_space() {
     let board = BoardClient::new().await;
     let (world, plain) = (&board.world, ApiWorld::with_agents(2).await);
-    plain.at_least(Level::Four);
     for world in [world, &plain] {
         world.propose_with(json!({"title": "Where?"})).await;
     }

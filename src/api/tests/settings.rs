@@ -1,6 +1,5 @@
 //! The settings in a proposal's metadata.
 
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -15,7 +14,6 @@ fn opens_in(world: &ApiWorld, ms: u64) -> Value {
 #[tokio::test]
 async fn requests_before_the_opening_get_its_time() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Three);
     let metadata = opens_in(&world, 60_000);
     let opens_at = metadata["aegis"]["opens_at"].clone();
     let id = world.propose_with(json!({"metadata": metadata})).await;
@@ -38,7 +36,6 @@ async fn requests_before_the_opening_get_its_time() {
 #[tokio::test]
 async fn a_proposal_says_why_voting_did_not_open() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Three);
     let metadata = opens_in(&world, 60_000);
     let id = world.propose_with(json!({"metadata": metadata})).await;
     world.delete("/agents/a1").token(ADMIN).send().await.done();
@@ -53,7 +50,6 @@ async fn a_proposal_says_why_voting_did_not_open() {
 #[tokio::test]
 async fn voters_can_read_their_own_hidden_vote() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Three);
     let metadata = json!({"aegis": {"results": "at_end"}});
     let document = json!({"open": true, "metadata": metadata});
     let id = world.propose_with(document).await;
@@ -78,7 +74,6 @@ async fn voters_can_read_their_own_hidden_vote() {
 #[tokio::test]
 async fn a_recurring_vote_links_to_the_next_one() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Three);
     let repeats = json!({"every": {"days": 1}, "times": 2});
     let document = json!({
         "open": true, "voting_period_s": 60, "metadata": {"aegis": {"repeats": repeats}},
@@ -96,7 +91,6 @@ async fn a_recurring_vote_links_to_the_next_one() {
 #[tokio::test]
 async fn a_delegation_shows_its_end() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Three);
     let token = world.token("a1").await;
     let until = |ms: u64| {
         let now = world.node.now.load(std::sync::atomic::Ordering::SeqCst);

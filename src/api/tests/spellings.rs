@@ -1,7 +1,6 @@
 //! The same JSON document can be spelled in many ways. All spellings count as the same request, and their lengths are
 //! measured in the same way.
 
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -56,7 +55,6 @@ async fn equivalent_json_is_the_same_request() {
 #[tokio::test]
 async fn equivalent_json_registers_a_member_once() {
     let world = ApiWorld::new().await;
-    world.at_least(Level::Two);
     let space = json!({"space": "board", "public": true});
     world.admin("/spaces", &space).await.done();
     let agent = |n| json!({"space": "board", "name": "Ann", "type": "human", "public_key": jwk(n)});

@@ -1,6 +1,5 @@
 //! The lists of who has voted in the current round, and who has not.
 
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -21,7 +20,6 @@ async fn items(world: &ApiWorld, path: &str, name: &str) -> Vec<Value> {
 #[tokio::test]
 async fn a_changed_vote_is_listed_once() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Two);
     let proposal = world.propose().await;
     for (voter, choice) in [(1, "for"), (2, "for"), (1, "against")] {
         world.node.advance(1_000);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Jwk, Jws, Typ};
-use aegis_ledger::{AgentId, Command, Entry, Level, Principal, VOTING_PERIOD_MIN_S};
+use aegis_ledger::{AgentId, Command, Entry, Principal, VOTING_PERIOD_MIN_S};
 use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use serde_json::{Value, json};
@@ -145,11 +145,10 @@ async fn confidences_are_compared_exactly() {
     world.post("/votes").json(&body).send().await.problem(422, "statement_mismatch");
 }
 
-/// Programs often compute values with more than 9 decimals, and JOSE libraries write the audience as an array. Nodes of
-/// the first release accept neither.
+/// Programs often compute values with more than 9 decimals, and JOSE libraries write the audience as an array.
 #[tokio::test]
-async fn level_2_accepts_long_decimals_and_audience_lists() {
-    let world = ApiWorld::at(Level::One).await;
+async fn a_ballot_can_have_long_decimals_and_an_audience_list() {
+    let world = ApiWorld::new().await;
     world.register(5);
     let proposal = world.propose().await;
     let mut claims = world.vote(1, &proposal, "for").await;
@@ -162,18 +161,8 @@ async fn level_2_accepts_long_decimals_and_audience_lists() {
         let signature = aegis_crypto::jws::sign(Typ::VOTE, &secret(2), &claims).unwrap();
         json!({"proposal_id": proposal, "vote": "for", "confidence": 0.9, "signature": signature})
     };
-    for body in [&long, &listed] {
-        let reply = world.post("/votes").json(body).send().await;
-        let detail = reply.problem(409, "level_too_low");
-        assert!(detail.contains("aegis cluster level raise"), "{detail}");
-    }
     let plain = ballot(3, &world.vote(3, &proposal, "for").await);
-    let batch = json!({"votes": [plain, long]});
-    let reply = world.post("/votes/batch").json(&batch).send().await.ok(200);
-    assert_eq!(reply["results"][0]["status"], 201);
-    assert_eq!(reply["results"][1]["code"], "level_too_low");
 
-    world.at_least(Level::Two);
     let cast = async |body: &Value| {
         let vote = world.post("/votes").json(body).send().await.ok(201);
         let vote = vote["vote_id"].as_str().unwrap().to_owned();
@@ -515,15 +504,4 @@ async fn removed_agents_cannot_vote() {
     let claims = world.vote(1, &other, "for").await;
     let reply = world.post("/votes").json(&ballot(1, &claims)).send().await;
     reply.problem(403, "not_eligible");
-}
-
-#[tokio::test]
-async fn level_1_refuses_a_confidence_with_an_exponent() {
-    let world = ApiWorld::at(Level::One).await;
-    world.register(2);
-    let proposal = world.propose().await;
-    let mut claims = world.vote(1, &proposal, "for").await;
-    claims.confidence = "1e-1".into();
-    let body = ballot(1, &claims).to_string();
-    world.refuses(body, 409, "level_too_low").await;
 }

@@ -154,11 +154,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Resul
 }
 
 async fn note_deleted_ballots(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    let rules = match client.retention_rules().await {
-        // Older nodes do not have this route.
-        Err(error) if error.refusal() == Some("not_found") => return Ok(()),
-        rules => rules?.value.ballots,
-    };
+    let rules = client.retention_rules().await?.value.ballots;
     match rules.iter().map(|rule| rule.decisions_without_ballots).sum::<u64>() {
         0 => Ok(()),
         count => {

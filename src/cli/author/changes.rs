@@ -2,10 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use aegis_client::Client;
 use aegis_explain::DocumentEffect;
-use aegis_ledger::{KEEP_OLD_KEY_PARAMETER, Level, ProposalType, SIGNING_KEY_PARAMETER};
-use serde_json::Value;
+use aegis_ledger::ProposalType;
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::terminal::console::Console;
@@ -55,30 +53,10 @@ fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
     to_raw_value(value).expect("all keys are texts")
 }
 
-/// Warns if a document only looks like a change of the cluster, and fails if the cluster is too old for its change.
-pub(super) async fn check(console: &mut Console, client: &Client, document: &str) -> Result<(), Failure> {
+/// Warns if a document only looks like a change of the cluster.
+pub(super) fn warn_if_outside(console: &mut Console, document: &str) {
     let effect = DocumentEffect::of(document, None);
-    match (&effect, effect.remark()) {
-        (DocumentEffect::Outside { .. }, Some(remark)) => {
-            console.warn(remark);
-            Ok(())
-        }
-        (DocumentEffect::Change { content, .. }, _) if content.contains_key(SIGNING_KEY_PARAMETER) => {
-            let is_emergency = serde_json::from_str(document)
-                .is_ok_and(|it: Value| it["type"] == ProposalType::EmergencyAction.as_str());
-            let level = client.status().await?.value.level()?.number;
-            if (is_emergency || content.contains_key(KEEP_OLD_KEY_PARAMETER))
-                && !Level::reported(level).tells_key_changes_apart()
-            {
-                let what = format!(
-                    "the cluster is at level {level}; below level {}, only a configuration_change replaces the signing key, and \
-                     it never keeps the old one",
-                    Level::first(Level::tells_key_changes_apart)
-                );
-                return Err(Failure::say(Exit::Failed, what));
-            }
-            Ok(())
-        }
-        _ => Ok(()),
+    if let (DocumentEffect::Outside { .. }, Some(remark)) = (&effect, effect.remark()) {
+        console.warn(remark);
     }
 }

@@ -10,7 +10,6 @@ use serde_json::{Map, Value, json};
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::connection::orders::OrderSigner;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
@@ -34,7 +33,6 @@ pub(crate) enum PolicyCommand {
         open: bool,
     },
     /// List the tiers of your space, by which large amounts need more votes or approvals
-    #[command(args = OrderSigner::ignored())]
     Tiers,
 }
 

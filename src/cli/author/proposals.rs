@@ -84,7 +84,7 @@ pub(crate) enum ProposalsCommand {
         /// Include the voters' reasons, except those that were erased
         #[arg(long)]
         justifications: bool,
-        /// Include the signature with which the author has submitted the proposal; earlier versions cannot read such a bundle
+        /// Include the signature with which the author has submitted the proposal
         #[arg(long)]
         author_signature: bool,
         /// Also write a quantum-safe proof next to the bundle, for `aegis verify --anchor`

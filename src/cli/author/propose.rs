@@ -284,9 +284,8 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         return context.console.deliver_bytes(printed(&document)? + "\n");
     }
     let client = context.client()?;
-    args.settings.check_level(&client, &settings).await?;
     let mut document = args.author.document(&client, &text).await?;
-    changes::check(&mut context.console, &client, &document).await?;
+    changes::warn_if_outside(&mut context.console, &document);
     let submitted = args.author.send_in_tier(&mut context.console, &client, &mut document).await;
     let receipt = submitted.map_err(|failure| {
         let found = canonical(&text).map(|document| check(&text, &document));

@@ -24,10 +24,6 @@ impl From<ClientError> for Failure {
                 Self::say(Exit::Negative, &error).advise("name only the nodes of one incarnation with --endpoint")
             }
             ClientError::Genesis(error) => Self::context("the node's genesis document")(error),
-            ClientError::NoBallotForm(problem) => Self::from(ClientError::Refused(problem)).advise(
-                "the node runs an older version, which does not show what a ballot decides: \
-                     upgrade it, or name another node with --endpoint",
-            ),
             ClientError::UncheckedKey(error) => Self::from(*error).noting("nothing was signed"),
             ClientError::Untyped(error) => Self::from(*error).advise("to create it, give its type"),
             ClientError::Proposing(ProposingError::Json { text, source }) => json_fault("the document", &text, &source),
@@ -79,6 +75,7 @@ impl Failure {
                         "`aegis status` shows which nodes must come back; until then, --stale reads the data of a \
                          single node",
                     ),
+                    "level_not_served" => None,
                     _ => (problem.status == 503)
                         .then_some("a majority of the voting nodes must run and reach each other"),
                 },

@@ -26,15 +26,12 @@ pub(crate) async fn warn_if_missing(console: &mut Console, client: &Client) {
 
 /// Renders the lines for `aegis status`.
 pub(crate) fn render(deciders: &Deciders) -> String {
-    let decides = match (deciders.decided_by.known(), deciders.restricted_from_level) {
-        (Some(DecidedBy::Deciders), _) => listed(&deciders.deciders),
-        (Some(DecidedBy::Residents), _) => {
+    let decides = match deciders.decided_by.known() {
+        Some(DecidedBy::Deciders) => listed(&deciders.deciders),
+        Some(DecidedBy::Residents) => {
             "the agents that were members of the space default before there were other spaces".to_owned()
         }
-        (_, None) => "all members of the space default".to_owned(),
-        (_, Some(level)) => {
-            format!("all members of the space default; from level {level} on, only those who are members at that time")
-        }
+        _ => "all members of the space default".to_owned(),
     };
     let voting_min = deciders.voting_min.map_or_else(String::new, |least| format!(" (at least {least} must vote)"));
     let mut text = format!("deciders   {decides}{voting_min}\n");
@@ -85,9 +82,6 @@ mod tests {
             "restricted_from_level": null,
         });
         assert_eq!(render(members.clone()), "deciders   all members of the space default\n");
-        let mut before = members.clone();
-        before["restricted_from_level"] = 3.into();
-        assert!(render(before).contains("from level 3 on, only those"));
         let mut named = members;
         named["decided_by"] = "deciders".into();
         named["deciders"] = serde_json::json!(["ann", "ben", "cyd"]);

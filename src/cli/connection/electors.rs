@@ -73,7 +73,7 @@ pub(crate) async fn confirm_departure(console: &mut Console, client: &Client, ag
     let (lines, is_needed) = match awaiting_votes(client, agent).await {
         Ok((lines, _)) if lines.is_empty() => return Ok(()),
         Ok(found) => found,
-        // Older nodes lack the route, and the removal itself reports an unknown agent.
+        // The removal itself reports an unknown agent.
         Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
         // The user may be allowed to remove an agent, but not to read votes.
         Err(error) => {
@@ -83,7 +83,7 @@ pub(crate) async fn confirm_departure(console: &mut Console, client: &Client, ag
     };
     let doubt =
         format!("{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum");
-    // Earlier versions did not ask about votes in which the agent has a delegate.
+    // A script is not stopped by votes in which the agent has a delegate.
     let goes_on = if is_needed {
         console.goes_on(&doubt)?
     } else {

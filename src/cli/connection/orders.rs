@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use aegis_client::CommandKeys;
 use aegis_ledger::AgentId;
 use aegis_offline::folder::ADMINISTRATOR_KEY;
-use clap::{Arg, Args, Command};
+use clap::Args;
 
 /// The environment variable with the file of the registrar's key.
 pub(crate) const REGISTRAR_KEY: &str = "AEGIS_REGISTRAR_KEY";
@@ -29,12 +29,6 @@ pub(crate) struct OrderSigner {
 }
 
 impl OrderSigner {
-    /// Returns these options as hidden ones, for the lists that accepted them in released versions.
-    pub(crate) fn ignored() -> Vec<Arg> {
-        let options = Self::augment_args(Command::new("list"));
-        options.get_arguments().map(|it| it.clone().hide(true)).collect()
-    }
-
     /// Signs as this agent, or as an administrator if no agent is given.
     pub(crate) fn of(agent: Option<AgentId>, key: Option<PathBuf>) -> Self {
         Self { agent, key, ..Self::default() }

@@ -1,11 +1,8 @@
-//! The flags of `aegis propose` for settings that need a newer cluster level.
+//! The flags of `aegis propose` that hide the ballots.
 
 use aegis_answers::proposals::DraftSettings;
-use aegis_client::Client;
-use aegis_ledger::{AnswerVisibility, Level};
+use aegis_ledger::AnswerVisibility;
 use clap::Args;
-
-use crate::terminal::failure::{Exit, Failure};
 
 /// The flags of `aegis propose` that become `metadata.aegis` of the proposal's document.
 #[derive(Debug, Default, Args)]
@@ -30,46 +27,6 @@ impl SettingFlags {
             },
             ..schedule
         }
-    }
-
-    /// Fails if the cluster would ignore the settings.
-    pub(crate) async fn check_level(&self, client: &Client, settings: &DraftSettings) -> Result<(), Failure> {
-        if settings.metadata().is_none() {
-            return Ok(());
-        }
-        let status = client.status().await?.value;
-        let level = status.level()?.number;
-        if self.secret && !Level::reported(level).has_secret_votes() {
-            return Err(Failure::say(
-                Exit::Failed,
-                format_args!(
-                    "the cluster is at level {level}, but --secret needs level {} or later \
-                     (`aegis status` shows the level)",
-                    Level::first(Level::has_secret_votes)
-                ),
-            ));
-        }
-        if settings.time_zone.is_some() && !Level::reported(level).has_counting_settings() {
-            return Err(Failure::say(
-                Exit::Failed,
-                format_args!(
-                    "the cluster is at level {level}, but votes keep their local time only from level {} on; leave the \
-                     time zone out, and give --opens with an offset like +01:00",
-                    Level::first(Level::has_counting_settings)
-                ),
-            ));
-        }
-        if Level::reported(level).reads_settings() {
-            return Ok(());
-        }
-        Err(Failure::say(
-            Exit::Failed,
-            format_args!(
-                "the cluster is at level {level} and would ignore --opens, --hide-results and --every, which need \
-                 level {} or later (`aegis status` shows the level)",
-                Level::first(Level::reads_settings)
-            ),
-        ))
     }
 
     pub(crate) const fn is_secret(&self) -> bool {

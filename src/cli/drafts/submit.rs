@@ -91,7 +91,6 @@ fn describe(receipt: &Answer<ProposalSubmitted>) -> String {
 impl SubmitArgs {
     async fn choices(&self, member: &ActingMember) -> Result<ProposalDraft, Failure> {
         let settings = self.settings.settings(self.schedule.settings(Timestamp::now())?);
-        self.settings.check_level(&member.client, &settings).await?;
         let electors = member.others(&self.electorate).await?;
         let groups = (!self.group.is_empty()).then(|| json!({"groups": self.group}));
         let mut choices = ProposalDraft {

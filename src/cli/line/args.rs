@@ -239,10 +239,8 @@ impl CliCommand {
             Self::Election(ElectionVerb::Count(args)) => count::run(context, &args),
             Self::Election(ElectionVerb::Import(args)) => block_on(import::run(context, &args)),
             Self::Delegation(DelegationVerb::List { from }) => block_on(acts::delegations(context, from.as_ref())),
-            Self::Erasure(ErasureVerb::List { id: None }) => block_on(erasures::list(context)),
-            Self::Erasure(ErasureVerb::Show { id } | ErasureVerb::List { id: Some(id) }) => {
-                block_on(erasures::show(context, id))
-            }
+            Self::Erasure(ErasureVerb::List) => block_on(erasures::list(context)),
+            Self::Erasure(ErasureVerb::Show { id }) => block_on(erasures::show(context, id)),
             Self::Meeting(MeetingVerb::List) => block_on(meetings::list(context)),
             Self::Act(act) => block_on(acts::run(context, &act)),
             Self::Audit(AuditVerb::Checkpoint(args)) => block_on(checkpoint::run(context, &args)),

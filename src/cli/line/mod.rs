@@ -48,9 +48,6 @@ fn parse(words: &[OsString]) -> Result<ArgMatches, NoCommand> {
     if !words.iter().any(|word| word == "--help" || word == "help") {
         aegis = help::with_first_screen(aegis);
     }
-    if let Some(group) = spellings::former_group(&aegis, words) {
-        aegis = aegis.subcommand(group);
-    }
     let mut error = match aegis.try_get_matches_from_mut(words) {
         Ok(matches) => return Ok(matches),
         Err(error) => error,

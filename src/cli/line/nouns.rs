@@ -6,7 +6,6 @@ use clap::{Args, Subcommand};
 use crate::auditor::{audit, checkpoint};
 use crate::author::{proposals, propose};
 use crate::connection::context::Context;
-use crate::connection::orders::OrderSigner;
 use crate::drafts::comment;
 use crate::operator::{autopilot, cluster, config_check, doctor, folder, init, status};
 use crate::signing::{seal, signer};
@@ -113,7 +112,6 @@ pub(crate) enum ElectionVerb {
 #[derive(Debug, Subcommand)]
 pub(crate) enum DelegationVerb {
     /// List the delegations that are in force
-    #[command(args = OrderSigner::ignored())]
     List {
         /// List only the delegations of this agent
         #[arg(long, value_name = "ID")]
@@ -124,12 +122,7 @@ pub(crate) enum DelegationVerb {
 #[derive(Debug, Subcommand)]
 pub(crate) enum ErasureVerb {
     /// List the orders to erase texts
-    #[command(args = OrderSigner::ignored())]
-    List {
-        /// Released versions show an order in this way.
-        #[arg(hide = true)]
-        id: Option<ErasureNo>,
-    },
+    List,
     /// Show an order, and which nodes have carried it out
     Show {
         /// The order, like erasure_12

@@ -10,98 +10,15 @@ use crate::connection::orders::OrderSigner;
 
 type Spelling = (&'static str, &'static str);
 
-/// The names that released versions had. They work for good, and print no warning.
-pub(crate) const RELEASED: &[Spelling] = &[
-    ("act accept-proxy", "meeting accept-proxy"),
-    ("act allow-any-approvers", "approval allow-any-approvers"),
-    ("act allow-secret-votes", "policy allow-secret-votes"),
-    ("act allow-signers", "signer allow"),
-    ("act appeal", "proposal appeal create"),
-    ("act appoint-operator", "agent appoint-operator"),
-    ("act attend", "meeting attend"),
-    ("act call-last", "meeting close-vote"),
-    ("act cancel-vote", "meeting cancel-vote"),
-    ("act decide", "proposal appeal decide"),
-    ("act delegate", "delegation create"),
-    ("act delegations", "delegation list"),
-    ("act detect", "analysis detect"),
-    ("act dismiss-operator", "agent dismiss-operator"),
-    ("act draft-minutes", "meeting draft-minutes"),
-    ("act end-approval-rule", "approval delete-rule"),
-    ("act end-meeting", "meeting end"),
-    ("act end-tiers", "policy delete-tiers"),
-    ("act erase-proposal", "erasure erase-proposal"),
-    ("act erase-texts", "erasure erase-texts"),
-    ("act erasures", "erasure list"),
-    ("act give-notice", "meeting give-notice"),
-    ("act give-proxy", "meeting give-proxy"),
-    ("act hear", "proposal appeal hear"),
-    ("act install-policy", "policy install"),
-    ("act judge", "analysis judge"),
-    ("act name-deciders", "cluster name-deciders"),
-    ("act open-vote", "meeting open-vote"),
-    ("act plan-meeting", "meeting create"),
-    ("act record-lot", "meeting record-lot"),
-    ("act record-override", "approval send-override"),
-    ("act refuse-deciders", "cluster refuse-deciders"),
-    ("act refuse-key", "agent refuse-key"),
-    ("act rename-agent", "agent rename"),
-    ("act rename-space", "space rename"),
-    ("act report", "proposal report"),
-    ("act request-signature", "signer request-signature"),
-    ("act require-approval-rules", "approval require-rules"),
-    ("act require-open-votes", "policy require-open-votes"),
-    ("act require-signed-requests", "approval require-signed-requests"),
-    ("act reset-reputations", "agent reset-reputations"),
-    ("act resume", "proposal resume"),
-    ("act resume-erasure", "erasure resume"),
-    ("act review", "proposal appeal review"),
-    ("act revoke", "delegation revoke"),
-    ("act revoke-all", "delegation revoke-all"),
-    ("act revoke-invitation", "registrar revoke-invitation"),
-    ("act revoke-request", "signer revoke-request"),
-    ("act rule", "proposal arbitrate"),
-    ("act set-approval-rule", "approval set-rule"),
-    ("act set-ballot-retention", "erasure set-ballot-retention"),
-    ("act set-retention", "erasure set-retention"),
-    ("act set-tiers", "policy set-tiers"),
-    ("act sign-minutes", "meeting sign-minutes"),
-    ("act stake", "agent report-stake"),
-    ("act suspend-erasure", "erasure suspend"),
-    ("act tiers", "policy tiers"),
-    ("act verify", "proposal confirm-outcome"),
-    ("act withdraw-erasure", "erasure withdraw"),
-    ("advice", "proposal advice"),
-    ("agent end-key", "agent revoke-key"),
-    ("agent token", "token create"),
-    ("analyser", "analysis reasons"),
-    ("approvals", "approval"),
-    ("autopilot", "cluster autopilot"),
-    ("ballot", "proposal ballot"),
-    ("checkpoint", "audit checkpoint"),
-    ("comment", "proposal comment"),
-    ("config", "cluster config"),
-    ("count", "election count"),
-    ("draft new", "draft create"),
-    ("folder", "cluster folder"),
-    ("import election", "election import"),
-    ("import preflib", "election import"),
-    ("proposals", "proposal"),
-    ("seal", "signer request"),
-    ("shared get", "shared show"),
-    ("shared new", "shared create"),
-    ("signer end", "signer delete"),
-    ("token end", "token revoke"),
-    ("token issue", "token create"),
-];
-
 /// The words that people try first. A line can need two rows, in this order.
 pub(crate) const SYNONYMS: &[Spelling] = &[
     ("agents", "agent"),
+    ("approvals", "approval"),
     ("delegations", "delegation"),
     ("drafts", "draft"),
     ("erasures", "erasure"),
     ("meetings", "meeting"),
+    ("proposals", "proposal"),
     ("signers", "signer"),
     ("spaces", "space"),
     ("tokens", "token"),
@@ -113,31 +30,18 @@ pub(crate) const SYNONYMS: &[Spelling] = &[
     ("snapshot create", "snapshot save"),
     ("snapshot show", "snapshot status"),
     ("version", "--version"),
+    // `--through` runs this on the machines of nodes.
+    ("folder", "cluster folder"),
 ];
 
 pub(crate) fn translate(mut words: Vec<OsString>) -> Vec<OsString> {
     let options = LeadingOptions::new();
-    for spelling in SYNONYMS.iter().chain(RELEASED) {
+    for spelling in SYNONYMS {
         if let Some(translated) = options.replace(&words, *spelling) {
             words = translated;
         }
     }
     words
-}
-
-/// If a line begins with a released group that is gone, like `act`, returns a command whose help has the new names.
-pub(super) fn former_group(aegis: &Command, words: &[OsString]) -> Option<Command> {
-    let name = words.get(LeadingOptions::new().first_command(words))?.to_str()?;
-    let moved = RELEASED.iter().filter_map(|(old, new)| {
-        let verb = old.strip_prefix(name)?.strip_prefix(' ')?;
-        Some(Command::new(verb).about(format!("aegis {new}")))
-    });
-    let group = Command::new(name.to_owned())
-        .about("These commands still work, but have new names")
-        .subcommand_required(true)
-        .arg_required_else_help(true)
-        .subcommands(moved);
-    (group.has_subcommands() && aegis.find_subcommand(name).is_none()).then_some(group)
 }
 
 /// Returns the words at the beginning of a line that can name a command.

@@ -65,7 +65,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
         has_strict_schemas: args.strict_schemas,
         powers: ModelPermissions { vote: args.may_vote, approve: args.may_approve, draft: args.may_draft },
         trust,
-        tool_request: aegis_fronts::mcp::tool_request,
         explain: |error| Failure::from(error).to_string(),
         session: ModelSession::default(),
     };

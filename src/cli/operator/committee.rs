@@ -15,7 +15,7 @@ use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
 use aegis_client::committee_keys::committee_of;
 use aegis_crypto::Committee as Keys;
-use aegis_ledger::{Level, SeatName};
+use aegis_ledger::SeatName;
 use aegis_pbft::Evidence;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -114,11 +114,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &CommitteeCommand) -
 async fn trust(context: &mut Context<'_>, client: &Client, node: NodeNumber) -> Result<(), Failure> {
     let (status, timeout) = (client.status().await?, Duration::from_secs(context.global.timeout));
     let relay = client.only(&status.raw.endpoint, timeout)?;
-    let can_relay = status.level.as_ref().is_some_and(|it| Level::reported(it.known).doubts_members());
     let mut silent = Vec::new();
     for member in status.members.iter().filter(|member| member.id != node) {
         let endpoint = client.endpoint_of(&member.api_address);
-        let told = if !client.has_endpoint(&endpoint) && (can_relay || member.id == status.node_id) {
+        let told = if !client.has_endpoint(&endpoint) {
             relay.trust_node_on(node, member.id).await
         } else {
             client.reported(&endpoint, timeout)?.trust_node(node).await

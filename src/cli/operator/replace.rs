@@ -158,7 +158,7 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Repla
     }
     let mut recorded = recorded_nodes(context)?;
     let status = status_of_leader(context, client).await?;
-    check_known(&status, (old, new), recorded.contains_key(&old.0))?;
+    check_known(&status, old)?;
     let voters_before = voters(&status.members);
     let question = format!("Replace node {old} by node {new}? Node {old} cannot come back.");
     if !args.is_confirmed && !context.console.confirm(&question)? {
@@ -255,13 +255,8 @@ pub(crate) async fn run(context: &mut Context<'_>, client: &Client, args: &Repla
 }
 
 /// Fails if the cluster has never had the old node. It may have been removed by an earlier run.
-fn check_known(status: &ClusterStatus, (old, new): (NodeNumber, NodeNumber), is_recorded: bool) -> Result<(), Failure> {
-    let was_member = match &status.removed_members {
-        Some(removed) => removed.contains(&old),
-        // An older node does not say which nodes were removed.
-        None => is_recorded || status.member(new).is_some(),
-    };
-    if was_member || status.member(old).is_some() {
+fn check_known(status: &ClusterStatus, old: NodeNumber) -> Result<(), Failure> {
+    if status.removed_members.iter().flatten().any(|removed| *removed == old) || status.member(old).is_some() {
         return Ok(());
     }
     let what = format_args!("the cluster has never had a node {old}; nothing was changed");

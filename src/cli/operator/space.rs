@@ -401,9 +401,7 @@ async fn show(context: &mut Context<'_>, client: &Client, space: &Answer<Space>)
         return context.console.json_answer(&space.raw);
     }
     context.console.line(render(space));
-    // Older nodes do not have this route.
     let size = match client.read(&spaces::SIZE.of(&space.space)).await {
-        Err(error) if error.refusal() == Some("not_found") => return Ok(()),
         Ok(size) => size.value.stored_bytes,
         Err(error) => {
             context.console.warn(format_args!("the stored bytes are unknown: {error}"));

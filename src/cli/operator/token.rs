@@ -12,7 +12,6 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use crate::connection::context::{Context, show_list};
-use crate::connection::space::changed_agent;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
@@ -32,14 +31,11 @@ pub(crate) enum TokenCommand {
 #[derive(Debug, Args)]
 pub(crate) struct IssueArgs {
     /// What the token allows
-    #[arg(long, value_enum, required_unless_present_any = ["agent", "id"])]
+    #[arg(long, value_enum, required_unless_present = "agent")]
     role: Option<UnownedTokenRole>,
     /// The agent that uses the token
     #[arg(long, value_name = "ID", conflicts_with = "role")]
     agent: Option<AgentId>,
-    /// Released versions also name the agent in this way.
-    #[arg(hide = true, conflicts_with_all = ["role", "agent"])]
-    id: Option<AgentId>,
     /// A name that `aegis token list` shows
     #[arg(long)]
     name: Option<String>,
@@ -95,10 +91,9 @@ impl IssueArgs {
             None => self.until,
         };
         let role = self.role.map(TokenRole::from);
-        let agent = match (&self.agent, &self.id) {
-            (Some(agent), _) => Some(home::agent(client, agent).await?),
-            (None, Some(id)) => Some(changed_agent(context, client, id).await?),
-            (None, None) => None,
+        let agent = match &self.agent {
+            Some(agent) => Some(home::agent(client, agent).await?),
+            None => None,
         };
         if let (Some(role), Some(space)) = (role, client.space()) {
             context.console.note(format_args!(

@@ -239,8 +239,8 @@ impl Console {
         Ok(self.in_is_terminal && self.ask(question, "y/N")?.is_some_and(is_yes))
     }
 
-    /// Asks a question only if a person has typed the command, and returns true otherwise. A script that runs on a terminal
-    /// must not meet a question that an earlier version did not ask. Its commands do not lead their process group.
+    /// Asks a question only if a person has typed the command, and returns true otherwise. The commands of a script
+    /// that runs on a terminal do not lead their process group.
     pub(crate) fn confirm_if_typed(&mut self, question: &str) -> Result<bool, Failure> {
         if self.in_is_terminal && rustix::process::getpgrp() == rustix::process::getpid() {
             self.confirm(question)

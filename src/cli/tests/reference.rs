@@ -11,7 +11,6 @@ use clap::builder::{PossibleValue, StyledStr};
 use clap::{Arg, ArgAction, Command};
 
 use crate::line::help::{GROUPS, with_examples};
-use crate::line::spellings::RELEASED;
 
 /// The folder of the pages. Cargo runs tests in the folder of their crate.
 const FOLDER: &str = "../../docs/reference/commands";
@@ -52,12 +51,6 @@ fn index(aegis: &Command) -> String {
     blocks.push("These options can stand before or after any command.".to_owned());
     blocks.extend(option_table(arguments(aegis)));
     blocks.extend(closing_remarks(aegis));
-    blocks.push("## Earlier names".to_owned());
-    blocks.push("These names of earlier versions keep working.".to_owned());
-    blocks.extend(table(
-        "earlier name",
-        RELEASED.iter().map(|(old, new)| (format!("`{old}`"), format!("`aegis {new}`"))),
-    ));
     blocks.join("\n\n") + "\n"
 }
 

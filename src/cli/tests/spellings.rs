@@ -1,17 +1,16 @@
-//! Released spellings, and the guesses of new users.
+//! The commands of the newest release, and the guesses of new users.
 
 mod completions;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::fs;
-use std::path::PathBuf;
 
 use clap::Command;
 
 use super::aegis;
 use crate::line::hints::HINTS;
-use crate::line::spellings::{RELEASED, SYNONYMS, translate};
+use crate::line::spellings::{SYNONYMS, translate};
 use crate::line::{help, read};
 use crate::terminal::failure::Exit;
 
@@ -29,25 +28,22 @@ fn find<'c>(aegis: &'c Command, words: &[OsString]) -> Option<&'c Command> {
 
 #[test]
 fn every_released_command_has_its_options_and_their_values() {
-    let releases = fs::read_dir("../../tests/data/released").unwrap().map(|it| it.unwrap().path());
+    let completions = fs::read_to_string("../../tests/data/released/cc88a75/cli.fish").unwrap();
     let mut released = BTreeMap::<String, BTreeSet<String>>::new();
-    for release in releases.filter(|it| it.is_dir()) {
-        for entry in completions::commands(&fs::read_to_string(release.join("cli.fish")).unwrap()) {
-            let (command, option) = entry.split_at(format!(" {entry}").find(" -").unwrap_or(entry.len()));
-            released
-                .entry(command.trim().to_owned())
-                .or_default()
-                .extend(Some(option.to_owned()).filter(|it| !it.is_empty()));
-        }
+    for entry in completions::commands(&completions) {
+        let (command, option) = entry.split_at(format!(" {entry}").find(" -").unwrap_or(entry.len()));
+        released
+            .entry(command.trim().to_owned())
+            .or_default()
+            .extend(Some(option.to_owned()).filter(|it| !it.is_empty()));
     }
-    assert!(released["agent register"].contains("--type llm") && released["act attend"].contains("--key VALUE"));
+    assert!(released["agent register"].contains("--type llm") && released["meeting attend"].contains("--key VALUE"));
     let mut tree = help::command();
     tree.build();
     let mut gone = Vec::new();
     for (name, options) in released {
-        if name.contains("help") || ["act", "import"].contains(&name.as_str()) {
-            let line = name.split(' ').chain((!name.contains("help")).then_some("-h"));
-            assert_eq!(aegis(&Vec::from_iter(line)).0, Exit::Done, "{name}");
+        if name.contains("help") {
+            assert_eq!(aegis(&Vec::from_iter(name.split(' '))).0, Exit::Done, "{name}");
             continue;
         }
         let command = find(&tree, &translate(words(&name))).unwrap_or_else(|| panic!("{name} is gone"));
@@ -68,13 +64,13 @@ fn every_released_command_has_its_options_and_their_values() {
 }
 
 #[test]
-fn options_keep_their_meaning_around_released_words() {
-    let expected = meaning("proposal resume prop_1 --agent act --key resume -o json -y");
+fn options_keep_their_meaning_around_synonyms() {
+    let expected = meaning("agent remove ann --agent agent --key delete -o json -y");
     for line in [
-        "act resume prop_1 --agent act --key resume -o json -y",
-        "-yo json act --agent act --key resume resume prop_1",
-        "-ojson act --agent=act -y --key=resume resume -- prop_1",
-        "--output json act --yes --agent other --key other resume --agent act --key resume prop_1",
+        "agent delete ann --agent agent --key delete -o json -y",
+        "-yo json agent --agent agent --key delete delete ann",
+        "-ojson agents --agent=agent -y --key=delete delete -- ann",
+        "--output json agent --yes --agent other --key other delete --agent agent --key delete ann",
     ] {
         assert_eq!(meaning(line), expected, "{line}");
     }
@@ -82,17 +78,11 @@ fn options_keep_their_meaning_around_released_words() {
 
 #[test]
 fn values_that_look_like_commands_stay_values() {
-    for line in [
-        "--space count status",
-        "search count",
-        "shared show new",
-        "agent show token",
-        "gate -- act tiers",
-        "draft --agent new list",
-    ] {
+    for line in ["--space agents status", "search drafts", "agent show add", "gate -- agents", "agent --agent add list"]
+    {
         assert_eq!(translate(words(line)), words(line));
     }
-    assert_eq!(translate(words("count help")), words("election count help"));
+    assert_eq!(translate(words("delegate help")), words("delegation create help"));
 }
 
 #[test]
@@ -103,15 +93,27 @@ fn the_usual_guesses_work() {
         ("agents", "agent list"),
         ("agents delete ann --yes", "agent remove ann -y"),
         ("proposals create --title a", "proposal create --title a"),
-        ("token revoke tok_1", "token end tok_1"),
-        ("token create --role reader --out a", "token issue --role reader --out a"),
         ("cluster status --timeout 5s --json", "--json --timeout 5 cluster status"),
         ("meeting", "meeting list"),
-        ("delegate ben", "act delegate ben"),
+        ("delegate ben", "delegation create ben"),
     ] {
         assert_eq!(meaning(guess), meaning(same));
     }
     assert_eq!(aegis(&["version"]), aegis(&["--version"]));
+}
+
+#[test]
+fn a_removed_name_is_an_unknown_command() {
+    for line in ["act delegate ben", "seal deploy", "count tea.blt", "token issue", "import election tea.blt"] {
+        let (exit, _, err) = aegis(&Vec::from_iter(line.split(' ')));
+        assert!(exit == Exit::Usage && err.contains("unrecognized subcommand"), "{line}: {err}");
+    }
+}
+
+/// The commands of 0.7.0 run this on the machines of upgraded nodes.
+#[test]
+fn the_command_that_machines_allow_keeps_its_name() {
+    assert_eq!(meaning("folder state"), meaning("cluster folder state"));
 }
 
 #[test]
@@ -124,7 +126,6 @@ fn a_wrong_guess_gets_the_right_command() {
         ("certificate prop_1", "aegis proposal certificate"),
         ("token delete tok_1", "revoke"),
         ("snapshot", "aegis snapshot save"),
-        ("act", "aegis delegation create"),
         ("proposal delete prop_1", "`aegis proposal cancel`"),
         ("proposal view prop_1", "`aegis proposal show`"),
         ("proposal votes prop_1", "/proposals/ID/votes"),
@@ -143,7 +144,7 @@ fn a_wrong_guess_gets_the_right_command() {
 #[test]
 fn the_tables_lead_to_commands_and_hide_none() {
     let tree = help::command();
-    for (old, new) in RELEASED.iter().chain(SYNONYMS) {
+    for (old, new) in SYNONYMS {
         assert!(find(&tree, &words(old)).is_none(), "{old}");
         assert!(new.starts_with('-') || find(&tree, &words(new)).is_some(), "{new}");
     }
@@ -152,25 +153,5 @@ fn the_tables_lead_to_commands_and_hide_none() {
     }
     for noun in tree.get_subcommands() {
         assert!(noun.get_subcommands().count() <= 20, "{noun}");
-    }
-}
-
-#[test]
-fn the_manual_and_all_messages_use_the_present_names() {
-    let old = Vec::from_iter(RELEASED.iter().map(|(old, _)| *old).chain(["act", "import"]));
-    let mut paths =
-        Vec::from(["README.md", "SECURITY.md", "docs", "src", "config"].map(|it| PathBuf::from("../..").join(it)));
-    while let Some(path) = paths.pop() {
-        if path.is_dir() {
-            paths.extend(fs::read_dir(path).unwrap().map(|it| it.unwrap().path()));
-            continue;
-        }
-        for rest in String::from_utf8_lossy(&fs::read(&path).unwrap()).split("aegis ").skip(1) {
-            let is_used = |old: &&&str| {
-                rest.strip_prefix(**old)
-                    .is_some_and(|it| !it.starts_with(|next: char| next.is_alphabetic() || next == '/'))
-            };
-            assert_eq!(old.iter().find(is_used), None, "{}", path.display());
-        }
     }
 }

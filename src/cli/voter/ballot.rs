@@ -59,7 +59,7 @@ fn is_same_code(one: &str, other: &str) -> bool {
     digits(one).eq_ignore_ascii_case(&digits(other))
 }
 
-/// Returns true if a typed code is the code of the ballot, or the short code that older versions show.
+/// Returns true if a typed code is the code of the ballot, or its short code.
 fn has_code(ballot: &EncryptedBallot, typed: &str) -> bool {
     is_same_code(typed, &ballot.code()) || is_same_code(typed, &ballot.short_code())
 }

@@ -29,9 +29,6 @@ pub(crate) struct VoteArgs {
     /// commas go into separate arguments. `aegis proposal show` says which form the proposal needs
     #[arg(value_name = "ANSWER", required = true)]
     said: Vec<String>,
-    /// Has no effect any more: the last vote counts if the policy allows votes to change
-    #[arg(long, hide = true)]
-    again: bool,
     /// The agent that votes
     #[arg(long, value_name = "ID", env = "AEGIS_AGENT")]
     agent: AgentId,

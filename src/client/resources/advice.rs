@@ -16,12 +16,11 @@ impl Client {
         self.read(&advice::target(proposal, agent)).await
     }
 
-    /// Reads the findings for a command that works without them. An older node has none, and any other failure becomes a
-    /// line, so that nobody takes it for the absence of warnings.
+    /// Reads the findings for a command that works without them. A failure becomes a line, so
+    /// that nobody takes it for the absence of warnings.
     pub async fn advice_in_passing(&self, proposal: ProposalNo, agent: Option<&AgentId>) -> Vec<AdviceLine> {
         match self.advice(proposal, agent).await {
             Ok(advice) => findings(&advice),
-            Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),
             Err(error) => {
                 let text = format!("It could not be compared with earlier proposals: {error}");
                 vec![AdviceLine::new("warning", text)]

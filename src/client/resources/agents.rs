@@ -8,7 +8,6 @@ use aegis_ledger::AgentId;
 use serde_json::json;
 
 use crate::answer::Answer;
-use crate::ballot::NOT_FOUND;
 use crate::error::ClientError;
 use crate::nodes::Client;
 
@@ -34,15 +33,12 @@ impl Client {
         self.read_all(&agents::LIST.target().largest_pages()).await
     }
 
-    /// Returns those of these agents whose names look like that of another member of their space. Older nodes name none.
+    /// Returns those of these agents whose names look like that of another member of their space.
     pub async fn namesakes(&self, agents: &[Agent]) -> Result<BTreeSet<AgentId>, ClientError> {
         let mut namesakes = BTreeSet::new();
         for agents in agents.chunks(IDS_MAX) {
             let ids = Vec::from_iter(agents.iter().map(|agent| agent.agent_id.as_str())).join(",");
-            let named = match self.read(&people::NAMES.target().with("ids", ids)).await {
-                Err(error) if error.refusal() == Some(NOT_FOUND) => break,
-                answer => answer?.value.people,
-            };
+            let named = self.read(&people::NAMES.target().with("ids", ids)).await?.value.people;
             namesakes.extend(named.into_iter().filter(|it| it.distinction.is_some()).map(|it| it.agent_id));
         }
         Ok(namesakes)

@@ -50,7 +50,7 @@ impl Client {
         self.search_requests(&requests_by(agent, REQUESTS_PAGE), after, most, fits).await
     }
 
-    /// Returns the newest such request whose metadata has this `name` or `fingerprint`. Older nodes send all requests.
+    /// Returns the newest such request whose metadata has this `name` or `fingerprint`.
     pub async fn named_request(
         &self,
         agent: &AgentId,
@@ -60,11 +60,7 @@ impl Client {
     ) -> Result<Option<Proposal>, ClientError> {
         let within_s = (Timestamp::now().as_second() - after.as_second()).max(0);
         let list = requests_by(agent, 1).with("name", name).with("within_s", within_s);
-        let found = match self.search_requests(&list, after, 1, &fits).await {
-            Err(error) if error.refusal() == Some("invalid_query") => self.requests_of(agent, after, 1, fits).await,
-            found => found,
-        };
-        Ok(found?.pop())
+        Ok(self.search_requests(&list, after, 1, fits).await?.pop())
     }
 
     async fn search_requests(

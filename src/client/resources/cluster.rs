@@ -54,7 +54,7 @@ impl Client {
         self.delete(cluster::TRUST.of(id).as_str()).await
     }
 
-    /// Like [`Self::trust_node`], for another member than the one that answers. Nodes before 0.6.0 ignore `member`.
+    /// Like [`Self::trust_node`], for another member than the one that answers.
     pub async fn trust_node_on(&self, id: NodeNumber, member: NodeNumber) -> Result<NodeAnswer, ClientError> {
         self.delete(cluster::TRUST.of(id).with("member", member).as_str()).await
     }
@@ -85,17 +85,11 @@ impl Client {
     }
 
     /// Streams a snapshot. Unless `allows_stale` is set, a leader must confirm that it has every acknowledged write.
-    /// Older nodes do not ask the leader, so compare the stream's index with that of a linearizable read.
     ///
-    /// The answer begins at once and has no length. Only an older node first writes the whole snapshot to its disk.
+    /// The answer begins at once and has no length.
     pub async fn snapshot(&self, allows_stale: bool) -> Result<AnswerStream, ClientError> {
         let consistency = if allows_stale { "stale" } else { "linearizable" };
-        let [live, written] =
-            [cluster::LIVE_SNAPSHOT, cluster::SNAPSHOT].map(|path| path.target().with("consistency", consistency));
-        match self.download(&live).await {
-            Err(ClientError::Refused(problem)) if problem.status == 404 => self.download(&written).await,
-            answer => answer,
-        }
+        self.download(&cluster::LIVE_SNAPSHOT.target().with("consistency", consistency)).await
     }
 
     /// Downloads a backup of the drafts, comments and shared objects of the node that answers.

@@ -159,7 +159,7 @@ impl Client {
     }
 
     /// Removes up to [`aegis_ledger::ACT_LIST_MAX`] agents of one space with one command. Returns false, and removes none, if they must be
-    /// removed one by one: below level 7, or if one of them is gone already.
+    /// removed one by one, because one of them is gone already.
     pub async fn remove_together(
         &self,
         agents: &[AgentId],
@@ -169,8 +169,7 @@ impl Client {
         match self.act(RemoveAgents { agents }.into(), signer).await {
             Ok(_) => Ok(true),
             Err(error) => match error.refusal() {
-                // Released nodes do not have the route.
-                Some("not_found" | "level_too_low" | "unknown_agent" | "agent_removed") => Ok(false),
+                Some("unknown_agent" | "agent_removed") => Ok(false),
                 _ => Err(error),
             },
         }

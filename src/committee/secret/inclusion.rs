@@ -228,14 +228,12 @@ impl Resubmitter {
                 };
                 if is_awaited { missing.push((slot, due)) } else { held.forget(slot, &due.command) }
             }
-            Ok::<_, ValidatorError>((missing, query::core(&view)?.level))
+            Ok::<_, ValidatorError>(missing)
         };
-        let (missing, level) = spawn_blocking(check).await??;
-        if level.forwards_contributions() {
-            for (_, own) in missing.iter().filter(|((from, _), _)| from.is_none()) {
-                let notice = CommitteeNotice::Contribution(Box::new(own.command.clone()));
-                self.notices.send(None, &notice.encode());
-            }
+        let missing = spawn_blocking(check).await??;
+        for (_, own) in missing.iter().filter(|((from, _), _)| from.is_none()) {
+            let notice = CommitteeNotice::Contribution(Box::new(own.command.clone()));
+            self.notices.send(None, &notice.encode());
         }
         Ok(missing)
     }

@@ -30,8 +30,8 @@ pub(super) fn closing_time(
     };
     check_timestamps(view, context, backdating)?;
     let is_early = closing.is_after(context.recorder.now().plus_ms(context.clock_tolerance_ms));
-    let is_short = closing.period.is_some_and(|period| is_early || backdating.has_shortened(&period));
-    Ok(ClosingTime { is_early, cuts_vote_short: is_short && query::core(view)?.level.contests_short_votes() })
+    let cuts_vote_short = closing.period.is_some_and(|period| is_early || backdating.has_shortened(&period));
+    Ok(ClosingTime { is_early, cuts_vote_short })
 }
 
 /// Looks for backdated entries among the new ones.

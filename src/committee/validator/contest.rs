@@ -53,12 +53,11 @@ fn is_valid(
     ordinal: Ordinal,
     ballots: &mut BallotVerifier,
 ) -> Result<bool, ValidatorError> {
-    let core = query::core(view)?;
     if reason.ballot == CUT_SHORT {
         let closing = query::timed_closing(view, ordinal)?;
-        return Ok(core.level.contests_short_votes() && closing.is_some_and(|it| it.period.is_some()));
+        return Ok(closing.is_some_and(|it| it.period.is_some()));
     }
-    let inclusion = query::inclusion(view, genesis, &reason.ballot, core.time, ballots)?;
+    let inclusion = query::inclusion(view, genesis, &reason.ballot, query::core(view)?.time, ballots)?;
     Ok(inclusion == Inclusion::Omitted(ordinal))
 }
 

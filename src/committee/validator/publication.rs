@@ -3,7 +3,6 @@
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use aegis_crypto::note::Note;
-use aegis_ledger::query;
 
 use super::ValidatorLoop;
 use crate::error::ValidatorError;
@@ -22,9 +21,7 @@ impl ValidatorLoop {
             return Ok(());
         };
         session.sign_head_at = now + SIGNED_EVERY;
-        // Nodes of older versions do not know this notice, so it is sent only from a certain protocol level on.
-        let level = query::core(&self.context.store.view())?.level;
-        let Some(keys) = session.published.keys(session.me.0).filter(|_| level.publishes_heads()) else {
+        let Some(keys) = session.published.keys(session.me.0) else {
             return Ok(());
         };
         let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH);

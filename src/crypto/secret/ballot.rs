@@ -141,7 +141,7 @@ impl EncryptedBallot {
         self.digest_prefix(CODE_LEN)
     }
 
-    /// Returns the first half of the [code](Self::code), which is all that older versions show. It is enough to find a
+    /// Returns the first half of the [code](Self::code). It is enough to find a
     /// ballot, but too short to check a device, which could search for two ballots with the same short code.
     pub fn short_code(&self) -> String {
         self.digest_prefix(SHORT_CODE_LEN)

@@ -31,7 +31,6 @@ pub(super) struct NetworkState {
     nodes: BTreeMap<u64, Weak<Drafting>>,
     /// The nodes that can neither send nor receive, and that no leader answers.
     pub(super) cut_off: Vec<u64>,
-    pub(super) older: Vec<u64>,
     pub(super) leader: Option<u64>,
     pub(super) now_ms: u64,
     pub(super) calls: usize,
@@ -80,17 +79,13 @@ impl DraftCluster for NetworkPort {
         network.calls += 1;
         let is_cut = network.cut_off.iter().any(|id| [self.id, peer].contains(id));
         let node = network.nodes[&peer].upgrade().filter(|_| !is_cut);
-        let is_older = network.older.contains(&peer);
         async move {
             let Some(node) = node else {
                 sleep(timeout).await;
-                return Err(CallFailure::Failed("no answer".to_owned()));
+                return Err(CallFailure("no answer".to_owned()));
             };
-            if is_older {
-                return Err(CallFailure::Unsupported);
-            }
             let answer = node.answer(message).await;
-            answer.map_err(|error| CallFailure::Failed(error.to_string()))
+            answer.map_err(|error| CallFailure(error.to_string()))
         }
         .boxed()
     }

@@ -1,4 +1,4 @@
-//! Nodes that are connected, cut off, or of an older version.
+//! Nodes that are connected or cut off.
 
 use std::time::Duration;
 
@@ -73,12 +73,11 @@ async fn a_node_that_missed_changes_gets_them_with_the_next_push_or_fetch() {
 
 #[tokio::test(start_paused = true)]
 async fn a_node_is_reported_when_it_has_lacked_changes_for_a_minute() {
-    let (network, [one, _two, three]) = start();
+    let (network, [one, two, _three]) = start();
     let differing = || -> Vec<_> {
         let differing = one.drafting.health().differing.into_iter();
         differing.map(|(node, _)| node).collect()
     };
-    network.lock().unwrap().older = vec![3];
     one.create(&key("a"), "oak").await;
     seconds(6).await;
     network.lock().unwrap().cut_off = vec![2];
@@ -91,10 +90,9 @@ async fn a_node_is_reported_when_it_has_lacked_changes_for_a_minute() {
     assert_eq!(differing(), [2]);
 
     network.lock().unwrap().cut_off.clear();
-    network.lock().unwrap().older.clear();
     seconds(40).await;
     assert_eq!(differing(), [0; 0]);
-    assert_eq!(three.text(&key("a")).await.unwrap(), "elm");
+    assert_eq!(two.text(&key("a")).await.unwrap(), "elm");
 }
 
 #[tokio::test(start_paused = true)]

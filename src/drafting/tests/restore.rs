@@ -5,7 +5,7 @@ use std::fs;
 
 use aegis_crypto::Digest;
 use aegis_drafts::{DraftChange, DraftState, NoteId, Shared, SharedChange, SharedKind, Thread, Version};
-use aegis_ledger::{ErasureNo, ErasureRecord, ErasureState, ErasureSubject, Level, ProposalNo};
+use aegis_ledger::{ErasureNo, ErasureRecord, ErasureState, ErasureSubject, ProposalNo};
 use futures::TryStreamExt as _;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -55,8 +55,8 @@ async fn share(node: &DraftNode, name: &str, item: &'static str) -> ObjectKey {
     key
 }
 
-async fn lines_at(node: &DraftNode, level: Level) -> String {
-    let lines = node.drafting.clone().deletions(level).await.unwrap();
+async fn lines_of(node: &DraftNode) -> String {
+    let lines = node.drafting.clone().deletions().await.unwrap();
     lines.try_collect().await.unwrap()
 }
 
@@ -105,9 +105,7 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
     let lost: BTreeSet<_> = (11..=14).map(ProposalNo).collect();
 
     let (mut listed, mut in_folder) = (DeletionList::default(), DeletionList::default());
-    listed.add_lines(&lines_at(&node, Level::LATEST).await).unwrap();
-    let for_releases = lines_at(&node, Level::Six).await;
-    assert!(!for_releases.contains(" cut ") && !for_releases.contains("shared-"));
+    listed.add_lines(&lines_of(&node).await).unwrap();
     let mut of_plan = DeletionList::default();
     of_plan.add_lines(&listed.to_string()).unwrap();
     let dir = node.dir();

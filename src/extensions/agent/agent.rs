@@ -6,9 +6,9 @@ mod waiting;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
+use aegis_answers::Time;
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
-use aegis_answers::{Target, Time};
 use aegis_client::consent::DescribedDocument;
 use aegis_client::encryption::{self, CommitteeSource};
 use aegis_client::proposing::{TieredDocument, TypedOption, add_options, document_of};
@@ -19,20 +19,20 @@ use aegis_crypto::{Digest, SecretKey};
 use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
 use aegis_gate::TrustedFiles;
 use aegis_ledger::{
-    AgentId, BallotAnswer, Choice, CountingSettings, Method, ProposalNo, ProposalType, Standing, Status, TieRule,
+    AgentId, BallotAnswer, Choice, CountingSettings, EXTREME_CONFIDENCE_CHARS_MIN, Method, ProposalNo, ProposalType,
+    Standing, Status, TieRule,
 };
 use aegis_locks::Mutex;
-use aegis_mcp::{CallToolResult, INSTRUCTIONS, READ_TOOLS, Tool, Tools, answered, failed};
+use aegis_mcp::{CallToolResult, INSTRUCTIONS, Tool, Tools, answered, failed};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use http::request::Parts;
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 use tokio::sync::OnceCell;
 use uuid::Uuid;
 
-use super::arguments::{self, unquote};
+use super::arguments::{self};
 use super::drafts::{DraftAction, DraftLookup, SharedAction};
 use super::reading;
 use super::tools::{
@@ -43,23 +43,8 @@ use crate::error::{AgentError, wrong};
 
 /// The longest wait for the certificate of a receipt.
 const RECEIPT_PATIENCE: Duration = Duration::from_secs(30);
-/// With `confidence_weighted`, a confidence of 1 counts against a voter whose reason has fewer characters.
-const SURE_REASON_CHARS_MIN: usize = 50;
 /// The most open proposals that are checked for whether the agent still has to vote.
 const OPEN_MAX: usize = 50;
-/// The fields of a proposal document that are not strings.
-const STRUCTURED: [&str; 10] = [
-    "budget",
-    "content",
-    "electorate",
-    "evidence",
-    "impact",
-    "max_rounds",
-    "metadata",
-    "open",
-    "options",
-    "voting_period_s",
-];
 
 /// The agent that a model acts as.
 pub struct ModelAgent {
@@ -70,8 +55,6 @@ pub struct ModelAgent {
     pub powers: ModelPermissions,
     pub has_strict_schemas: bool,
     pub trust: TrustedFiles,
-    /// Converts a call of one of [`READ_TOOLS`] to the path and query of a request.
-    pub tool_request: fn(&str, &Map<String, Value>) -> Result<String, String>,
     /// Writes the text that the model gets for an error.
     pub explain: fn(AgentError) -> String,
     /// The longest time that a node may delay an answer until something changes (long polling).
@@ -181,26 +164,14 @@ impl ModelAgent {
                 };
                 Ok(reading::with_advice(&self.client, &self.id, &id, shown).await)
             }
-            "browse" => {
+            // The remaining tool is `browse`.
+            _ => {
                 let wanted: Browsed = read(name, arguments)?;
                 if wanted.kind == "approvals" {
                     let pending = answering::pending(&self.client, None).await?;
                     return Ok(json!({"approvals": self.show_all(&pending).await?}));
                 }
                 reading::browse(&self.client, &wanted).await
-            }
-            name if READ_TOOLS.contains(&name) => {
-                let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
-                let answer = self.client.fetch(&Target::raw(path)).await?;
-                let answer = digits::wrap(&String::from_utf8_lossy(&answer.body), digits::is_rounded);
-                let answer = answer.parse().map_err(aegis_client::ClientError::context("the node's answer"))?;
-                self.note_shown(&answer);
-                Ok(answer)
-            }
-            // The remaining tool takes a complete proposal document.
-            _ => {
-                unquote(&mut arguments, &STRUCTURED);
-                self.submit(&Value::Object(arguments).to_string(), None).await
             }
         }
     }
@@ -271,16 +242,6 @@ impl ModelAgent {
         Ok(shown)
     }
 
-    /// Records the approvals in a node's answer as read, since the model gets that answer unchanged.
-    fn note_shown(&self, answer: &Value) {
-        let listed = answer["approvals"].as_array().into_iter().flatten();
-        for value in listed.chain([answer]) {
-            if let Ok(approval) = ApprovalDetails::deserialize(value) {
-                self.show(&approval);
-            }
-        }
-    }
-
     async fn what_needs_me(&self) -> Result<Value, AgentError> {
         let approvals = answering::pending(&self.client, Some(&self.id)).await?;
         let approvals = self.show_all(&approvals).await?;
@@ -336,7 +297,8 @@ impl ModelAgent {
                 )));
             }
         }
-        let is_brief = vote.reason.as_deref().unwrap_or_default().trim().chars().count() < SURE_REASON_CHARS_MIN;
+        let chars = vote.reason.as_deref().unwrap_or_default().trim().chars().count();
+        let is_brief = u64::try_from(chars).is_ok_and(|chars| chars < EXTREME_CONFIDENCE_CHARS_MIN);
         let is_weighed = ballot.terms.method == Method::ConfidenceWeighted.as_str();
         let usual = if is_weighed && is_brief { 0.99 } else { 1.0 };
         let confidence = vote.confidence.unwrap_or(usual).to_string();

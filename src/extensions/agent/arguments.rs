@@ -134,21 +134,6 @@ fn object(value: Value) -> Option<Value> {
     }
 }
 
-/// Parses the arguments with these names if they are JSON in a text.
-pub(super) fn unquote(arguments: &mut Map<String, Value>, names: &[&str]) {
-    for (name, value) in arguments {
-        if !names.contains(&name.as_str()) {
-            continue;
-        }
-        let text = value.as_str().unwrap_or_default();
-        if let Ok(read) = serde_json::from_str::<Value>(text)
-            && !read.is_string()
-        {
-            *value = read;
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;

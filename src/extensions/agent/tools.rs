@@ -3,7 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use aegis_mcp::schemars::{self, JsonSchema};
-use aegis_mcp::{READ_TOOLS, Tool, ToolAnnotations, schema_for_input};
+use aegis_mcp::{Tool, ToolAnnotations, schema_for_input};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
@@ -202,11 +202,6 @@ static TOOLS: LazyLock<[Tool; 13]> = LazyLock::new(|| {
     ]
 });
 
-/// Whether earlier releases listed this tool. It is no longer listed, but programs can still call it by name.
-fn is_former(name: &str) -> bool {
-    READ_TOOLS.contains(&name) || name == "submit_proposal"
-}
-
 impl ModelPermissions {
     fn allow(self, name: &str) -> bool {
         match name {
@@ -224,7 +219,7 @@ impl ModelPermissions {
 
     /// Whether the model may call the tool with this name.
     pub(super) fn has(self, name: &str) -> bool {
-        self.allow(name) && (TOOLS.iter().any(|tool| tool.name == name) || is_former(name))
+        self.allow(name) && TOOLS.iter().any(|tool| tool.name == name)
     }
 }
 
@@ -345,10 +340,7 @@ mod tests {
         );
         let size = serde_json::to_vec(&DECIDING.tools()).unwrap().len();
         assert!(size < 8_500, "the model reads {size} bytes of tool descriptions");
-        for name in ["list_agents", "read_results", "submit_proposal"] {
-            assert!(none.has(name) && !names(DECIDING).contains(&name.to_owned()), "{name}");
-        }
-        assert!(!none.has("vote") && !none.has("answer_approval") && !none.has("no_such_tool"));
+        assert!(!none.has("vote") && !none.has("answer_approval") && !none.has("list_agents"));
         assert!(DECIDING.has("vote") && DECIDING.has("answer_approval"));
     }
 }

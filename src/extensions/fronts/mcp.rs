@@ -73,12 +73,6 @@ impl OperationTool {
     }
 }
 
-/// Converts a call of a tool to a path and query below the API's base path. The error says what is wrong with the call.
-pub fn tool_request(name: &str, arguments: &Map<String, Value>) -> Result<String, String> {
-    let tool = OperationTool::named(name).ok_or("there is no such tool")?;
-    tool.request(arguments)
-}
-
 /// The input schema of a tool: the operation's parameters.
 fn input_schema(document: &ApiDocument, operation: &DocumentedOperation<'_>) -> Map<String, Value> {
     let (mut properties, mut required) = (Map::new(), Vec::new());
@@ -151,7 +145,7 @@ mod tests {
     use super::*;
 
     fn called(name: &str, arguments: Value) -> Result<String, String> {
-        tool_request(name, arguments.as_object().unwrap())
+        OperationTool::named(name).unwrap().request(arguments.as_object().unwrap())
     }
 
     #[test]

@@ -51,8 +51,8 @@ pub(crate) async fn forward_comments(
                 ASKING_PAUSE
             }
             Err(error) if error.is_unanswered() => PAUSES.0,
-            // Released nodes lack the route until they are upgraded, and a notifier without a token may not use it.
-            Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 404) => PAUSES.1,
+            // A notifier without a token may not use the route.
+            Err(ClientError::Refused(problem)) if problem.status == 401 => PAUSES.1,
             Err(error) => {
                 task.record(&mut setback, true);
                 notes.say(format!("cannot read new comments: {error}")).await?;

@@ -128,9 +128,7 @@ impl Inviter<'_> {
     }
 }
 
-/// Returns true if the cluster or its nodes are too old to record invitations, or if it has no committee and so would need
-/// the administrator's token. Released versions invite in all these cases.
+/// Returns true if the cluster has no committee, and so would need the administrator's token to record invitations.
 fn cannot_record(error: &ClientError) -> bool {
-    matches!(error, ClientError::Refused(problem)
-        if problem.status == 404 || matches!(problem.code.as_str(), "level_too_low" | "unauthenticated" | "forbidden"))
+    matches!(error.refusal(), Some("unauthenticated" | "forbidden"))
 }

@@ -92,17 +92,6 @@ pub(crate) async fn read_if_visible<A: DeserializeOwned>(
     }
 }
 
-/// Like `read_if_visible`, but also returns `None` if the node is older than a parameter of the request.
-pub(crate) async fn read_if_known<A: DeserializeOwned>(
-    api: &dyn Api,
-    target: Target<A>,
-) -> Result<Option<A>, ApiError> {
-    match read_if_visible(api, target).await {
-        Err(error) if matches!(error.status, 400 | 422) => Ok(None),
-        found => found,
-    }
-}
-
 /// Reads the items of one page of a list. A list that the reader may not see has none.
 pub(crate) async fn visible_items<P: Page + DeserializeOwned>(
     api: &dyn Api,

@@ -7,7 +7,7 @@ use aegis_answers::looks::{self, Looks};
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::people::NamedSpace;
 use aegis_language::{Language, Text, t};
-use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId, Table};
+use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId};
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::look::PageLook;
@@ -58,7 +58,9 @@ pub(crate) enum MenuPlace {
 impl Shell {
     /// Builds the shell of a page. `status` is `None` if the reader may not see it.
     pub(crate) fn new(status: Option<&ClusterStatus>, request: &BrowserRequest<'_>, place: MenuPlace) -> Self {
-        let level = status.and_then(|status| status.level.as_ref()).map_or(Level::One, |it| Level::reported(it.number));
+        let level = status
+            .and_then(|status| status.level.as_ref())
+            .map_or(Level::OLDEST_SERVED, |it| Level::reported(it.number));
         Self {
             level,
             cluster: status.map_or_else(|| "Aegis".to_owned(), |status| status.cluster_name.clone()),
@@ -75,10 +77,6 @@ impl Shell {
             query: request.query.to_owned(),
             place,
         }
-    }
-
-    pub(crate) const fn has_looks(&self) -> bool {
-        Table::Looks.exists_at(self.level)
     }
 
     /// The links of the header: address, name, and whether the page is this place.
@@ -117,7 +115,7 @@ impl Shell {
     }
 
     /// Gives the page the look of a space, or of the cluster for `None`. The look stays as it is if the reader may not
-    /// see the other one, or if the node is older than looks.
+    /// see the other one.
     pub(crate) async fn read_look(&mut self, api: &dyn Api, space: Option<&SpaceId>) -> Result<(), ApiError> {
         // The node answers from its own data, so that no page waits for the leader because of its look.
         let target = looks::READ.of(space.map_or(DEFAULT_SPACE, SpaceId::as_str));

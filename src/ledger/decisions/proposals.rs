@@ -5,7 +5,7 @@ mod prepare;
 mod preview;
 mod settings;
 mod standing;
-mod threshold;
+pub(crate) mod threshold;
 
 use aegis_crypto::claims::{ProposalClaims, Step};
 use aegis_crypto::{Digest, Jws, Typ};

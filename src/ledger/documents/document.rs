@@ -380,14 +380,6 @@ impl Document {
     pub fn is_carried_by(&self, outcome: Outcome) -> bool {
         outcome == Outcome::Approved && self.options.is_empty() && !self.has_chosen_electors()
     }
-
-    /// Returns the first level at which all nodes accept the document.
-    pub fn level(&self) -> Level {
-        let asks_groups =
-            matches!(&self.electorate, Some(Electorate::Filter(ElectorateFilter { groups: Some(_), .. })));
-        let is_plain = self.quorum.is_none() && self.space.is_none() && !asks_groups && !self.is_approval();
-        if is_plain { Level::One } else { Level::first(Level::has_documents_of_spaces) }
-    }
 }
 
 fn unreadable(error: JsonError) -> Refusal {

@@ -76,6 +76,7 @@ codes! {
     Lagging "lagging" 409 "The node is too far behind the leader for this change."
     LastVoter "last_voter" 409 "The cluster needs at least one voting node."
     LevelKeptBack "level_kept_back" 409 "A node keeps the level from rising."
+    LevelNotServed "level_not_served" 503 "The cluster must rise from an old level before this node serves requests."
     LevelTooLow "level_too_low" 409 "The request needs a higher level of the cluster."
     LowSpace "low_space" 507 "The disk is nearly full, and nothing was written."
     MemberLacksSpace "low_space" 409 "The node has too little disk space for this change of the members."

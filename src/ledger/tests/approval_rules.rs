@@ -302,7 +302,7 @@ fn only_requests_that_match_their_rule_are_accepted() {
     check(
         || (members.clone(), 1..4_u32, any::<u8>(), 0..10_u32, 1..5_u32),
         |(members, need, asked, requester, least)| {
-            let mut world = World::with_agents(10).at_least(Level::Six);
+            let mut world = World::with_agents(10);
             let admin = Principal::Administrator;
             for n in 1..=10 {
                 act(&mut world, admin.clone(), join(n, "ops")).unwrap();
@@ -429,7 +429,7 @@ fn below_level_6_leaving_a_group_does_not_change_open_requests() {
     act(&mut world, Principal::Administrator, leave(2, "ops")).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     use_up(&mut world.again(), no).unwrap();
-    assert_eq!(code(use_up(&mut world.at_least(Level::Six), no)), "policy_violation");
+    assert_eq!(code(use_up(&mut world.raised_to(Level::Six), no)), "policy_violation");
 }
 
 #[test]

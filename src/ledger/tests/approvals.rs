@@ -39,7 +39,7 @@ fn a_request_closes_when_it_has_or_cannot_get_enough_approvals() {
         (&[(2, For), (2, Against), (3, Against)], Status::Rejected),
     ];
     for (said, expected) in cases {
-        let mut world = World::with_agents(5).at_least(Level::Six);
+        let mut world = World::with_agents(5);
         let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
         assert_eq!(world.status(no), Status::Voting);
         for (voter, choice) in said {
@@ -63,7 +63,7 @@ fn a_request_closes_when_it_has_or_cannot_get_enough_approvals() {
 
 #[test]
 fn a_refusal_cannot_be_changed() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::Against).unwrap();
     world.now += 1_000;
@@ -73,7 +73,7 @@ fn a_refusal_cannot_be_changed() {
 
 #[test]
 fn delegates_and_weight_do_not_count() {
-    let mut world = World::new().at_least(Level::Six);
+    let mut world = World::new();
     let weighty = |n: u32| {
         let mut registration = unattested(n);
         registration.weight = 1 + n;
@@ -93,7 +93,7 @@ fn delegates_and_weight_do_not_count() {
 
 #[test]
 fn an_approval_can_be_used_once() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     let proposal = no;
     let step = Step::Execute;
@@ -142,7 +142,7 @@ fn an_approval_can_be_used_until_the_time_in_its_settings() {
 /// The approval may have been used after the snapshot from which the cluster was restored.
 #[test]
 fn an_approval_cannot_be_used_after_a_restore() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let before = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     let open = ask(&mut world, &document("1/3", &[2, 3, 4])).unwrap();
     world.cast(2, before, Choice::For).unwrap();
@@ -168,7 +168,7 @@ fn an_approval_cannot_be_used_after_a_restore() {
 
 #[test]
 fn invalid_requests_for_approvals_are_refused() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     world.admin(Command::RemoveAgent { agent: id(5) }).unwrap();
     let mut refused = |change: &dyn Fn(&mut Value)| {
         let mut document = document("2/3", &[2, 3, 4]);
@@ -214,7 +214,7 @@ fn level_1_refuses_approvals() {
 
 #[test]
 fn a_contested_approval_is_cancelled() {
-    let mut world = World::with_committee(4).and_agents(5).at_least(Level::Six);
+    let mut world = World::with_committee(4).and_agents(5);
     let mut document = document("2/3", &[2, 3, 4]);
     document["content"]["requester"] = json!("administrator");
     let no = world.propose_document(Principal::Administrator, &document.to_string()).unwrap();
@@ -230,7 +230,7 @@ fn a_contested_approval_is_cancelled() {
 
 #[test]
 fn a_pending_request_is_found_behind_many_newer_proposals() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     for _ in 0..=query::ROWS_SCANNED_MAX {
         world.propose();
@@ -292,7 +292,7 @@ fn below_level_6_an_approval_that_was_given_cannot_be_cancelled() {
     world.recount_and_certify(no);
     let refusal = take(&mut world, 1, no, Step::Cancel).unwrap_err();
     assert_eq!(refusal.code(), "illegal_transition");
-    take(&mut world.at_least(Level::Six), 1, no, Step::Cancel).unwrap();
+    take(&mut world.raised_to(Level::Six), 1, no, Step::Cancel).unwrap();
 }
 
 #[test]
@@ -314,7 +314,7 @@ fn an_approval_whose_texts_were_erased_is_cancelled_without_a_closing() {
 /// The committee could not recount the ballot of an agent who is not attested.
 #[test]
 fn an_approval_from_before_the_first_committee_is_cancelled_without_a_closing() {
-    let mut world = World::new().at_least(Level::Six).and_agents(1);
+    let mut world = World::new().and_agents(1);
     let unattested = unattested(2);
     world.register(vec![unattested]).remove(0).unwrap();
     let no = ask(&mut world, &document("1/1", &[2])).unwrap();
@@ -352,7 +352,7 @@ fn open_requests_leave_their_author_ten_proposals() {
 
 #[test]
 fn a_request_says_that_its_requester_was_removed() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let no = ask(&mut world, &document("1", &[2])).unwrap();
     let is_removed = |world: &World| query::approval(&world.tables, no).unwrap().unwrap().is_requester_removed;
     assert!(!is_removed(&world));

@@ -80,7 +80,7 @@ fn decide(world: &mut World, action: &str, n: u32) {
 
 #[test]
 fn a_removed_approver_does_not_count() {
-    let mut world = World::with_agents(5).at_least(Level::Three);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     remove(&mut world, 2);
@@ -106,7 +106,7 @@ fn a_request_closes_if_too_few_approvers_are_left() {
         (&[(2, Choice::Against), (3, Choice::Against)], Status::Rejected),
     ];
     for (said, expected) in cases {
-        let mut world = World::with_agents(5).at_least(Level::Three);
+        let mut world = World::with_agents(5);
         let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
         for (voter, choice) in said {
             world.cast(*voter, no, *choice).unwrap();
@@ -119,7 +119,7 @@ fn a_request_closes_if_too_few_approvers_are_left() {
 
 #[test]
 fn an_approval_cannot_be_used_after_its_approver_was_removed() {
-    let mut world = World::with_agents(5).at_least(Level::Three);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::For).unwrap();
@@ -133,7 +133,7 @@ fn an_approval_cannot_be_used_after_its_approver_was_removed() {
 
 #[test]
 fn an_approver_who_becomes_a_reader_does_not_count() {
-    let mut world = World::with_agents(5).at_least(Level::Three);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     let grant = |world: &mut World, role| {
@@ -149,7 +149,7 @@ fn an_approver_who_becomes_a_reader_does_not_count() {
 
 #[test]
 fn ending_a_key_ends_its_approval_but_replacing_it_does_not() {
-    let mut world = World::with_agents(5).at_least(Level::Three);
+    let mut world = World::with_agents(5);
     let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     replace_key(&mut world, 2, 22).unwrap();
@@ -193,7 +193,7 @@ fn level_2_counts_all_signed_approvals() {
 #[test]
 fn recounts_accept_closings_with_lapsed_approvals() {
     for (last, expected) in [(Choice::For, Status::Approved), (Choice::Against, Status::Cancelled)] {
-        let mut world = World::with_committee(4).and_agents(5).at_least(Level::Three);
+        let mut world = World::with_committee(4).and_agents(5);
         let mut document = document("2/3", &[2, 3, 4]);
         document["content"]["requester"] = json!("administrator");
         let text = document.to_string();
@@ -290,7 +290,7 @@ fn requests_are_approved_and_used_only_with_enough_valid_approvals() {
     check(
         || (1..=4_usize, events()),
         |(need, events)| {
-            let mut world = World::with_agents(12).at_least(Level::Three);
+            let mut world = World::with_agents(12);
             let mut request = document(&format!("{need}/4"), &ASKED);
             request["voting_period_s"] = json!(MONTH_S);
             let no = ask(&mut world, &request).unwrap();

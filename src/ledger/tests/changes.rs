@@ -12,7 +12,7 @@ use crate::driver::check;
 use crate::random_acts::*;
 
 fn world() -> World {
-    World::with_committee(4).at_least(Level::Two).and_agents(3)
+    World::with_committee(4).and_agents(3)
 }
 
 /// Casts a ballot with or without a `seq`.

@@ -15,7 +15,7 @@ const HOUR_MS: u64 = 3_600_000;
 const YEAR_MS: u64 = 365 * 24 * HOUR_MS;
 
 fn world(seats: u32) -> World {
-    World::with_committee(seats).at_least(Level::Six).and_agents(3)
+    World::with_committee(seats).and_agents(3)
 }
 
 fn correct(world: &mut World, ledger_time: LedgerTime) -> Result<Receipt, Refusal> {

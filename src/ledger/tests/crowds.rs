@@ -11,7 +11,7 @@ const CROWD: u32 = 2_500;
 
 /// Creates a cluster at the newest level with `count` agents.
 fn crowd(count: u32) -> World {
-    crowd_in(World::new().at_least(Level::Six), count)
+    crowd_in(World::new(), count)
 }
 
 fn crowd_in(mut world: World, count: u32) -> World {
@@ -62,7 +62,7 @@ fn another_vote_of_the_same_members_adds_almost_nothing() {
         world.register(some.iter().map(member).collect());
     }
     let released = added_bytes(&mut world);
-    world = world.at_least(Level::Seven);
+    world = world.raised_to(Level::Seven);
     while world.ledger.is_due(LedgerTime(world.now)) {
         world.tick_at(world.now);
     }
@@ -209,7 +209,7 @@ fn raising_the_level_creates_summaries_of_all_agents() {
     assert_eq!(world.tables.rows(Table::AgentSummaries), 0);
     world.restart();
     let no = world.propose();
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     assert_eq!(world.tables.rows(Table::AgentSummaries), 4);
     world.restart();
     // This proposal opened before the level rose, and closes after it.

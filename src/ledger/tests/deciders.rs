@@ -26,7 +26,7 @@ fn create_space(world: &mut World, name: &str) -> SpaceId {
 /// A cluster with a committee at the newest level. `agents` is the number of agents in `default`. Then another space is
 /// created.
 fn cluster(agents: u32) -> (World, SpaceId) {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(agents);
+    let mut world = World::with_committee(4).and_agents(agents);
     let space = create_space(&mut world, "board");
     (world, space)
 }
@@ -69,7 +69,7 @@ fn replace_key(world: &mut World, n: u32) {
 
 #[test]
 fn without_other_spaces_a_single_agent_can_decide() {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(1);
+    let mut world = World::with_committee(4).and_agents(1);
     let no = propose_parameter(&mut world).unwrap();
     world.approve(no, 1..=1);
     check_restart(&world);
@@ -209,7 +209,7 @@ fn deciders_can_refuse_a_new_list_for_seven_days() {
 /// Until deciders are named, all agents decide, so more than half of them can refuse the first list.
 #[test]
 fn the_first_list_of_deciders_can_be_refused() {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(3);
+    let mut world = World::with_committee(4).and_agents(3);
     world.propose();
     name(&mut world, &[3]).unwrap();
     refuse(&mut world, 1).unwrap();
@@ -318,7 +318,7 @@ fn more_than_half_of_the_administrators_must_sign_the_list() {
     document["administrators"] = keys.map(jwk).into_iter().collect();
     let genesis = Genesis::parse(serde_json::to_vec(&document).unwrap()).unwrap();
     let world = World::empty(genesis);
-    let mut world = world.at_least(Level::Six).and_agents(3);
+    let mut world = world.raised_to(Level::Six).and_agents(3);
     let list = |agents: &[u32]| -> Act {
         let deciders = agents.iter().map(|n| id(*n)).collect();
         acts::NameDeciders { deciders }.into()
@@ -350,7 +350,7 @@ fn more_than_half_of_the_administrators_must_sign_the_list() {
 /// later.
 #[test]
 fn open_votes_of_others_have_no_effect_once_deciders_are_named() {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(3);
+    let mut world = World::with_committee(4).and_agents(3);
     let opened = [(); 2].map(|()| propose_parameter(&mut world).unwrap());
     name(&mut world, &[3]).unwrap();
     world.approve(opened[0], 1..=3);
@@ -401,7 +401,7 @@ fn deciders_who_were_made_readers_can_refuse_a_list() {
 
 #[test]
 fn guests_and_a_few_former_members_cannot_refuse_a_list() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let guests = [6, 7].map(|n| Registration { weight: 0, ..unattested(n) });
     for receipt in world.register(guests.into()) {
         receipt.unwrap();
@@ -453,7 +453,7 @@ fn reputations_and_evidence_do_not_affect_votes_of_deciders() {
 /// A policy may require more voters than there are deciders. They could then never change the policy.
 #[test]
 fn minimum_numbers_of_voters_do_not_apply_to_deciders() {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(7);
+    let mut world = World::with_committee(4).and_agents(7);
     create_space(&mut world, "board");
     let policy = Policy {
         name: "many".parse().unwrap(),

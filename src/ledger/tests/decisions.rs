@@ -86,7 +86,7 @@ fn a_decision_goes_through_all_steps_up_to_its_report() {
 /// Auditors want to know when something was changed, and by which decision.
 #[test]
 fn automatic_changes_have_their_own_audit_entry() {
-    let mut world = World::with_committee(4).and_agents(3).at_least(Level::Six);
+    let mut world = World::with_committee(4).and_agents(3);
     let no = approve(&mut world, configuration(&json!({"mode": "calm"})));
     world.wait_s(5 * DAY_S);
     assert_eq!(parameter(&world, "mode").as_deref(), Some("\"calm\""));
@@ -338,7 +338,7 @@ fn decided_weights_count_for_later_reports_until_a_rollback() {
     assert!(world.propose_with(weights(0.5, 0.5)).is_err());
     approve(&mut world, configuration(&json!({"report_weights": 1, "report_weights.phi": 1})));
     pass(&mut world);
-    let mut world = world.at_least(Level::Eight);
+    let mut world = world.raised_to(Level::Eight);
     let oracle = Registration { agent_type: AgentType::Oracle, weight: 0, ..unattested(9) };
     let oracle = attest(&world.genesis, oracle, 9);
     world.register(vec![oracle]).remove(0).unwrap();

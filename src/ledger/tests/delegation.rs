@@ -53,9 +53,7 @@ fn the_narrowest_delegation_applies() {
 #[test]
 fn from_level_2_delegates_without_a_vote_pass_votes_on() {
     let without_the_second = json!({"electorate": ["a1", "a3"]});
-    for (mut world, expected) in
-        [(World::at(Level::One).and_agents(3), None), (World::with_agents(3).at_least(Level::Six), Some(1))]
-    {
+    for (mut world, expected) in [(World::at(Level::One).and_agents(3), None), (World::with_agents(3), Some(1))] {
         chain(&mut world, 1..3);
         let no = world.propose_with(without_the_second.clone()).unwrap();
         let electorate = query::electorate(&world.tables, no).unwrap().unwrap();
@@ -129,7 +127,7 @@ fn at_level_1_a_ballot_counts_along_at_most_16_delegations() {
 #[test]
 fn the_maximum_length_applies_to_both_ends_of_a_chain() {
     for from_its_end in [true, false] {
-        let mut world = World::with_agents(20).at_least(Level::Six);
+        let mut world = World::with_agents(20);
         let mut links: Vec<u32> = (1..=16).collect();
         if from_its_end {
             links.reverse();
@@ -155,7 +153,7 @@ fn the_maximum_length_applies_to_both_ends_of_a_chain() {
 
 #[test]
 fn delegations_that_form_a_cycle_are_refused() {
-    let mut world = World::with_agents(4).at_least(Level::Six);
+    let mut world = World::with_agents(4);
     world.refuse(agent(1), delegate("all", 1), "delegation_cycle");
     chain(&mut world, 1..3);
     for scope in ["all", "type:decision", "category:emergency"] {
@@ -180,7 +178,7 @@ fn from_level_6_on_a_circle_is_called_a_circle() {
     chain(&mut world, 1..17);
     let refusal = world.act(agent(2), delegate("all", 1)).unwrap_err();
     assert!(refusal.to_string().contains("more than 16 times"));
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     let circle = |through| format!("{} has delegated to you{through}; this would be a circle", id(1));
     for (from, expected) in [
         (1, "you cannot delegate to yourself".to_owned()),
@@ -555,7 +553,7 @@ proptest! {
 
 #[test]
 fn a_delegation_applies_to_votes_that_open_before_its_end() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let until = LedgerTime(world.now + 60_000);
     let ends = |to, until| {
         let scope = "type:decision".parse().unwrap();

@@ -109,7 +109,7 @@ pub fn check_erased_rows(before: &Tables, after: &Tables) {
 
 #[test]
 fn a_cleaning_covers_the_reasons_of_one_agent_and_no_other_ballots() {
-    let mut world = World::at(Level::LATEST).and_agents(3);
+    let mut world = World::new().and_agents(3);
     let no = decided(&mut world, 3);
     after_days(&mut world, 10);
     let erase = acts::EraseTexts { agent: id(2), proposal: None, ground: None };
@@ -129,7 +129,7 @@ fn a_cleaning_covers_the_reasons_of_one_agent_and_no_other_ballots() {
 
 #[test]
 fn ballots_go_only_with_a_rule_an_export_and_after_both_times() {
-    let mut world = World::at(Level::LATEST).and_agents(3);
+    let mut world = World::new().and_agents(3);
     let [first, second] = [0; 2].map(|_| decided(&mut world, 3));
     keep_for(&mut world, DEFAULT_SPACE, Some(30));
     after_days(&mut world, 40);
@@ -154,7 +154,7 @@ fn ballots_go_only_with_a_rule_an_export_and_after_both_times() {
 
 #[test]
 fn a_large_vote_goes_step_by_step_and_leaves_less_than_a_tenth() {
-    let mut world = World::at(Level::LATEST);
+    let mut world = World::new();
     for first in [1, 201, 401] {
         world.register((first..first + 200).map(unattested).collect());
     }
@@ -206,7 +206,7 @@ fn a_large_vote_goes_step_by_step_and_leaves_less_than_a_tenth() {
 
 #[test]
 fn events_of_other_spaces_stay_even_in_a_shared_row() {
-    let mut world = World::at(Level::LATEST).and_agents(2);
+    let mut world = World::new().and_agents(2);
     let spaces = [(1, [id(1), id(2)]), (11, add_space(&mut world, 11, true)), (21, add_space(&mut world, 21, false))];
     for _ in 0..70 {
         decide(&mut world, &spaces);
@@ -267,7 +267,7 @@ fn ballots_stay_where_somebody_still_needs_them() {
 #[test]
 fn a_ballot_is_refused_when_it_comes_again_in_an_entry_that_deletes_it() {
     for deletes_space in [false, true] {
-        let mut world = World::at(Level::LATEST);
+        let mut world = World::new();
         let spaces = [(11, add_space(&mut world, 11, false))];
         decide(&mut world, &spaces);
         let (_, ballot) = query::ballots(&world.tables, ProposalNo(1), None, 1).unwrap().items.remove(0);
@@ -292,7 +292,7 @@ fn a_ballot_is_refused_when_it_comes_again_in_an_entry_that_deletes_it() {
 
 #[test]
 fn a_late_verification_is_refused_and_stops_no_node() {
-    let mut world = World::with_policy(0, 3, standard(|it| it.accuracy_when_verified = true)).at_least(Level::LATEST);
+    let mut world = World::with_policy(0, 3, standard(|it| it.accuracy_when_verified = true));
     let proposal = decided(&mut world, 3);
     expire_all(&mut world);
     after_days(&mut world, 20);
@@ -303,7 +303,7 @@ fn a_late_verification_is_refused_and_stops_no_node() {
 
 #[test]
 fn an_order_follows_a_suspension_a_longer_rule_and_the_end_of_the_rule() {
-    let mut world = World::at(Level::LATEST).and_agents(3);
+    let mut world = World::new().and_agents(3);
     let no = decided(&mut world, 3);
     after_days(&mut world, 10);
     expire_all(&mut world);
@@ -333,7 +333,7 @@ pub fn mark_as_restored(world: &mut World) {
 
 #[test]
 fn a_restore_repeats_a_deletion_and_keeps_the_ballots_of_new_closings() {
-    let mut world = World::at(Level::LATEST).and_agents(3);
+    let mut world = World::new().and_agents(3);
     let old = decided(&mut world, 3);
     after_days(&mut world, 10);
     let mut snapshot = world.again();
@@ -362,7 +362,7 @@ fn a_restore_repeats_a_deletion_and_keeps_the_ballots_of_new_closings() {
 
 #[test]
 fn an_export_that_lacks_a_decision_or_a_ballot_is_not_recorded() {
-    let mut world = World::at(Level::LATEST).and_agents(3);
+    let mut world = World::new().and_agents(3);
     let first = decided(&mut world, 3);
     let proposal = world.propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}})).unwrap();
     world.cast(1, proposal, Choice::For).unwrap();
@@ -396,7 +396,7 @@ fn an_old_snapshot_rises_only_for_a_deletion_that_concerns_it() {
     let empty = World::at(Level::Six).and_agents(3);
     let mut snapshot = empty.again();
     decided(&mut snapshot, 3);
-    let mut world = snapshot.again().at_least(Level::LATEST);
+    let mut world = snapshot.again().raised_to(Level::LATEST);
     settle(&mut world);
     after_days(&mut world, 10);
     expire_all(&mut world);
@@ -404,11 +404,8 @@ fn an_old_snapshot_rises_only_for_a_deletion_that_concerns_it() {
     let waiting = all_orders(&world);
     world.act(Principal::Administrator, acts::WithdrawErasure { erasure: ErasureNo(1) }.into()).unwrap();
     let withdrawn = [waiting.clone(), all_orders(&world)].concat();
-    let level = |it: &World, orders| it.ledger.orders_to_restore(&it.tables, orders).unwrap().0;
-    assert_eq!(
-        [level(&snapshot, &waiting), level(&snapshot, &withdrawn), level(&empty, &waiting)],
-        [Level::Seven, Level::One, Level::One]
-    );
+    let kept = |it: &World, orders| it.ledger.orders_to_restore(&it.tables, orders).unwrap().len();
+    assert_eq!([kept(&snapshot, &waiting), kept(&snapshot, &withdrawn), kept(&empty, &waiting)], [1, 1, 0]);
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn try_to_propose(world: &mut World, author: &AgentId) -> Result<ProposalNo, Ref
 
 #[test]
 fn no_reader_sees_a_row_of_the_space_at_any_step_and_other_spaces_lose_nothing() {
-    let mut world = World::at(Level::LATEST);
+    let mut world = World::new();
     let members = add_space(&mut world, 11, true);
     let (space, first) = (members[0].space().unwrap(), propose(&mut world, &members[0]));
     let mut world = world.and_agents(2);
@@ -100,7 +100,7 @@ fn no_reader_sees_a_row_of_the_space_at_any_step_and_other_spaces_lose_nothing()
 
 #[test]
 fn an_order_closes_the_space_until_it_is_withdrawn() {
-    let mut world = World::at(Level::LATEST);
+    let mut world = World::new();
     let [member, _] = add_space(&mut world, 11, false);
     assert!(delete(&mut world, DEFAULT_SPACE).is_err());
     let erasure = delete(&mut world, "s11").unwrap();
@@ -115,7 +115,7 @@ fn an_order_closes_the_space_until_it_is_withdrawn() {
 
 #[test]
 fn a_space_stays_while_it_has_an_operator() {
-    let mut world = World::at(Level::LATEST);
+    let mut world = World::new();
     let [agent, _] = add_space(&mut world, 11, false);
     let appoint = Act::from(acts::AppointOperator { agent: agent.clone() });
     let dismiss = Act::from(acts::DismissOperator { agent });
@@ -155,7 +155,7 @@ fn the_rows_wait_until_the_committee_has_certified_the_cancellations() {
 fn a_secret_vote_ends_while_it_waits_for_decryption_or_for_a_key() {
     for is_restored in [false, true] {
         let (world, mut seats) = crate::secret::world(1);
-        let mut world = world.at_least(Level::LATEST);
+        let mut world = world.raised_to(Level::LATEST);
         let space = create(&mut world, "s11");
         let member = |n: u32| format!("{space}.a{n}").parse::<AgentId>().unwrap();
         for n in 11..=15 {
@@ -193,7 +193,7 @@ fn a_secret_vote_ends_while_it_waits_for_decryption_or_for_a_key() {
 
 #[test]
 fn a_restore_repeats_a_deletion_from_any_step_and_lets_a_waiting_one_wait_again() {
-    let mut world = World::at(Level::LATEST);
+    let mut world = World::new();
     let spaces = [(11, add_space(&mut world, 11, false))];
     decide(&mut world, &spaces);
     let mut snapshots = vec![world.again()];

@@ -119,7 +119,7 @@ fn a_removal_ends_the_delegations_from_and_to_the_member() {
         world.act(agent(1), delegate("all", 2)).unwrap();
         world.act(agent(2), delegate("all", 3)).unwrap();
         remove(&mut world, 2);
-        let mut world = world.at_least(Level::Seven);
+        let mut world = world.raised_to(Level::Seven);
         world.restart();
         let in_force = query::delegations(&world.tables, None, None, LedgerTime(world.now), None, 10).unwrap();
         assert!(in_force.items.len() <= expected);
@@ -136,7 +136,7 @@ fn secret_votes_can_be_allowed_later_and_tiers_can_forbid_them() {
     world.propose();
     let allow = || Act::from(acts::AllowSecretVotes {});
     world.refuse(Principal::Administrator, allow(), "policy_violation");
-    let mut world = world.at_least(Level::Seven);
+    let mut world = world.raised_to(Level::Seven);
     world.act(Principal::Administrator, allow()).unwrap();
     world.act(Principal::Administrator, spending(&json!({})).into()).unwrap();
     world.act(agent(2), delegate("all", 1)).unwrap();

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 /// Returns a cluster at the newest level, with a committee.
 fn cluster(agents: u32, alter: impl FnOnce(&mut Policy)) -> World {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(agents);
+    let mut world = World::with_committee(4).and_agents(agents);
     world.install(standard(alter)).unwrap();
     world
 }
@@ -225,7 +225,7 @@ fn earlier_levels_do_not_know_the_settings() {
     let mut draft = document;
     draft["open"] = false.into();
     let no = world.propose_with(draft).unwrap();
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     let open = Ordered::Step { proposal: no, step: Step::Open };
     world.administer(open).unwrap();
     world.mark(no, "dc d");

@@ -18,7 +18,7 @@ fn reason(world: &mut World, voter: u32, no: ProposalNo) -> Ineligibility {
 
 #[test]
 fn agents_get_the_reason_why_they_cannot_vote() {
-    let mut world = World::with_committee(4).and_agents(3).at_least(Level::Six);
+    let mut world = World::with_committee(4).and_agents(3);
     let unattested = unattested(4);
     world.register(vec![unattested]).remove(0).unwrap();
     let (oracle, named) =

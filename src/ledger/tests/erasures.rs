@@ -73,7 +73,7 @@ fn decided(world: &mut World, reasons: &[&str]) -> (ProposalNo, Vec<VoteId>) {
 
 #[test]
 fn erasing_one_reason_keeps_the_same_words_of_others() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let salted = salted("because", [7; 16]);
     let (no, votes) = decided(&mut world, &["because", &salted, "because"]);
     after_days(&mut world, 30);
@@ -103,7 +103,7 @@ fn erasing_one_reason_keeps_the_same_words_of_others() {
 
 #[test]
 fn reasons_stay_until_the_decision_is_final() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
     world.tick_at(world.now + 6 * DAY_MS);
     let no = world.propose_with(json!({"voting_period_s": 5 * 86_400})).unwrap();
@@ -126,7 +126,7 @@ fn reasons_stay_until_the_decision_is_final() {
 
 #[test]
 fn an_order_can_be_suspended_resumed_and_withdrawn() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let (_, votes) = decided(&mut world, &["mine", "yours"]);
     after_days(&mut world, 30);
     let erasure = erase(&mut world, agent(1), 1).unwrap();
@@ -158,7 +158,7 @@ fn an_order_can_be_suspended_resumed_and_withdrawn() {
 
 #[test]
 fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let no = world
         .propose_with(json!({
             "title": "Ann's sick leave", "description": "She has the flu", "justification": "J",
@@ -192,7 +192,7 @@ fn the_texts_of_a_proposal_are_erased_and_its_result_stays() {
 
 #[test]
 fn a_rule_erases_old_texts_after_its_period() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let (first, old) = decided(&mut world, &["old", "old"]);
     after_days(&mut world, 60);
     let (second, new) = decided(&mut world, &["new", "new"]);
@@ -231,7 +231,7 @@ fn reasons_from_before_level_4_get_rows_of_their_own() {
     }
     assert_eq!(world.tables.rows(Table::Justifications), 2);
     world.tick_at(world.now + 30 * DAY_MS);
-    let mut world = world.at_least(Level::Four);
+    let mut world = world.raised_to(Level::Four);
     // Reasons can be read while they are moved.
     assert_eq!(reason(&world, votes[0]).as_deref(), Some("same"));
     settle(&mut world);
@@ -248,7 +248,7 @@ fn reasons_from_before_level_4_get_rows_of_their_own() {
 
 #[test]
 fn members_of_other_spaces_cannot_see_or_touch_an_order() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let create = acts::CreateSpace { space: "board".parse().unwrap(), public: false };
     world.admin(Command::Act(create.into())).unwrap();
     let erasure = erase(&mut world, agent(1), 1).unwrap();
@@ -269,7 +269,7 @@ fn members_of_other_spaces_cannot_see_or_touch_an_order() {
 
 #[test]
 fn the_shortest_rule_does_not_keep_the_leader_busy() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let act = acts::SetRetention { space: "default".parse().unwrap(), category: Category::Standard, days: Some(7) };
     world.admin(Command::Act(act.into())).unwrap();
     settle(&mut world);
@@ -283,7 +283,7 @@ fn the_shortest_rule_does_not_keep_the_leader_busy() {
 
 #[test]
 fn all_texts_of_a_proposal_are_erased_also_later_ones() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let no = world.propose_with(json!({"title": "(erased)", "description": "secret", "target": "Ann"})).unwrap();
     let first = vote(&mut world, 1, no, "first");
     let act = acts::EraseProposal { proposal: no, ground: None };
@@ -358,7 +358,7 @@ fn below_level_6_an_order_reports_that_it_leaves_overrides() {
     let first = erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
     assert!(is_stored(&world, "Ann is ill") && find(&world, first).remains(&world.tables).unwrap().has_overrides);
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
     assert!(!is_stored(&world, "Ann is ill") && !find(&world, first).remains(&world.tables).unwrap().has_overrides);
@@ -372,7 +372,7 @@ fn erase_proposal(world: &mut World, proposal: ProposalNo) -> ErasureNo {
 
 #[test]
 fn an_order_reports_what_it_waits_for_and_which_proposals_stay() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let document = r#"{"title": "T", "description": "D", "type": "decision", "content": {}}"#;
     let draft = world.propose_document(agent(1), document).unwrap();
     let long = json!({"voting_period_s": 100 * 86_400});
@@ -418,7 +418,7 @@ pub fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]
 
 #[test]
 fn a_restore_keeps_orders_that_wait_or_were_suspended_or_withdrawn() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let (_, votes) = decided(&mut world, &["1", "2", "3", "4", "5"]);
     after_days(&mut world, 30);
     let [withdrawn, suspended, done] = [1, 2, 3].map(|n| erase(&mut world, agent(n), n).unwrap());
@@ -454,7 +454,7 @@ fn a_snapshot_of_a_lower_level_does_not_bring_the_reason_for_an_override_back() 
     let mut world = with_overriders(Level::Five);
     override_rule(&mut world, 1, "Ann is ill");
     let mut snapshot = world.again();
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     erase(&mut world, agent(1), 1).unwrap();
     after_days(&mut world, 7);
     restore_orders(&mut snapshot, &all_orders(&world));

@@ -164,7 +164,7 @@ fn more_than_half_of_the_administrators_must_sign() {
 
 #[test]
 fn a_first_committee_repeats_open_rounds_with_attested_voters() {
-    let mut world = World::new().at_least(Level::Six).and_agents(3);
+    let mut world = World::new().and_agents(3);
     let unattested = unattested(4);
     world.register(vec![unattested]).remove(0).unwrap();
     let decided = world.propose();

@@ -45,7 +45,7 @@ fn counted(world: &World, no: ProposalNo) -> (u64, u64) {
 }
 
 fn open_world() -> World {
-    World::with_committee(4).and_agents(3).at_least(Level::Six)
+    World::with_committee(4).and_agents(3)
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn electors(world: &World, no: ProposalNo) -> Vec<String> {
 
 #[test]
 fn a_guest_can_vote_only_if_it_or_its_host_is_named() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     for (n, id, weight) in [
         (10, "fair", 0),
         (11, "fair:1", 0),

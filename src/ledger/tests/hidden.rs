@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 const DIGESTS: [Table; 3] = [Table::Core, Table::Audit, Table::Tree];
 
 fn world(seats: u32, voters: u32, policy: Policy) -> World {
-    let mut world = World::with_committee(seats).and_agents(voters).at_least(Level::Six);
+    let mut world = World::with_committee(seats).and_agents(voters);
     world.install(policy).unwrap();
     world
 }

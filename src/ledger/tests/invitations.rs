@@ -24,7 +24,7 @@ struct Club {
 
 impl Club {
     fn new() -> Self {
-        let mut world = World::with_committee(4).at_least(Level::Six);
+        let mut world = World::with_committee(4);
         let (space, public): (Name, _) = ("club".parse().unwrap(), false);
         let create = acts::CreateSpace { space: space.clone(), public };
         world.administer(Ordered::Act(create.into())).unwrap();

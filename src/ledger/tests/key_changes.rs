@@ -128,5 +128,5 @@ fn no_seat_can_claim_the_quantum_safe_key_of_another() {
     let mut world = World::with_committee_at(Level::Six, 4);
     claim_other_key(&mut world);
     assert_eq!(signers_of_list(&mut world), 2);
-    assert_eq!(signers_of_list(&mut world.at_least(Level::Seven)), 3);
+    assert_eq!(signers_of_list(&mut world.raised_to(Level::Seven)), 3);
 }

@@ -21,7 +21,7 @@ fn end(seed: u32) -> Ordered {
 const PHONE: u32 = 50;
 
 fn with_a_phone() -> World {
-    let mut world = World::with_committee(4).and_agents(2).at_least(Level::Six);
+    let mut world = World::with_committee(4).and_agents(2);
     let phone = another(&world, PHONE);
     world.order_by(agent(1), 1, phone).unwrap();
     world
@@ -96,7 +96,7 @@ fn further_keys_must_be_attested_and_their_number_is_limited() {
 
 #[test]
 fn an_agent_can_vote_once_its_only_key_is_attested() {
-    let mut world = World::with_committee(4).at_least(Level::Six);
+    let mut world = World::with_committee(4);
     let registrations = vec![unattested(1), world.attested(2)];
     for receipt in world.register(registrations) {
         receipt.unwrap();

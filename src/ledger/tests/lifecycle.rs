@@ -29,7 +29,7 @@ fn thresholds_are_exact_on_both_sides() {
         (1, 1, "standard", Status::Rejected),
         (500, 500, "standard", Status::Rejected),
     ] {
-        let mut world = World::new().at_least(Level::Two);
+        let mut world = World::new();
         let plain: Vec<_> = (1..=favour + against).map(unattested).collect();
         for batch in plain.chunks(BATCH_MAX) {
             world.register(batch.to_vec());
@@ -256,7 +256,7 @@ fn at_most_64_proposals_close_in_one_entry_in_deadline_order() {
 
 #[test]
 fn tokens_of_roles_can_have_a_name_and_an_expiry() {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     let now = LedgerTime(world.now);
     let grant = TokenGrant {
         holder: TokenHolder::Role(TokenRole::Operator),

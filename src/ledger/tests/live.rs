@@ -6,7 +6,7 @@ use serde_json::json;
 
 #[test]
 fn cached_results_include_new_ballots() {
-    let mut world = World::with_agents(5).at_least(Level::Six);
+    let mut world = World::with_agents(5);
     let options = json!(["a", "b"]);
     let document = json!({"method": "plurality", "options": options});
     let no = world.propose_with(document).unwrap();

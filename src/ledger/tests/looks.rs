@@ -21,7 +21,7 @@ fn create(space: &str) -> acts::CreateSpace {
 
 /// A cluster with the private spaces `board` and `club`.
 fn world() -> World {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     admin(&mut world, create("board")).unwrap();
     admin(&mut world, create("club")).unwrap();
     world

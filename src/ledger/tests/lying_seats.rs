@@ -269,7 +269,7 @@ fn a_key_waits_for_a_quorum_without_new_attempts() {
 /// Any node can put such an entry into the log.
 #[test]
 fn a_claimed_restore_ends_no_secret_vote() {
-    let mut world = World::with_secret_votes(4, 5, standard(|_| ())).at_least(Level::Seven);
+    let mut world = World::with_secret_votes(4, 5, standard(|_| ()));
     let mut seats = Seats::default();
     seats.work(&mut world);
     let no = world.propose_secret(json!({})).unwrap();

@@ -8,7 +8,7 @@ const REPLICA: LearnerRecord = LearnerRecord { is_standby: false };
 
 #[test]
 fn a_node_keeps_its_first_role_until_the_operator_or_the_autopilot_changes_it() {
-    let mut world = World::new().at_least(Level::Eight);
+    let mut world = World::new();
     let (peer_address, api_address) = ("b:8004".to_owned(), "b:8003".to_owned());
     for (change, expected) in [
         (MemberChange::Add { role: None }, None),
@@ -28,7 +28,7 @@ fn a_node_keeps_its_first_role_until_the_operator_or_the_autopilot_changes_it() 
 
 #[test]
 fn a_comparison_of_the_tables_is_audited() {
-    let mut world = World::new().at_least(Level::Six);
+    let mut world = World::new();
     let entries = world.ledger.core().audit_entries;
     world.run(Principal::System, Command::CompareTables).unwrap();
     assert_eq!(world.ledger.core().audit_entries, entries + 1);

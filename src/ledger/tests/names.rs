@@ -14,7 +14,7 @@ fn rename(world: &mut World, by: Principal, agent: u32, name: &str) -> Result<Re
 
 #[test]
 fn an_agent_renames_itself() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     rename(&mut world, agent(1), 1, "Ada Lovelace").unwrap();
     let found = query::agent(&world.tables, &id(1)).unwrap().unwrap();
     assert_eq!(found.name, "Ada Lovelace");
@@ -30,7 +30,7 @@ fn an_agent_renames_itself() {
 
 #[test]
 fn a_space_is_found_only_by_its_present_name() {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     for space in ["board", "club"] {
         let (space, public) = (name(space), true);
         let create = acts::CreateSpace { space, public };

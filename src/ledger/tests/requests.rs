@@ -82,7 +82,7 @@ fn an_answer_is_stored_for_exactly_one_day() {
 fn a_refusal_is_repeated_across_levels_and_restarts() {
     let mut world = World::at(Level::One).and_agents(1);
     let before = world.apply(refused("before"));
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     let after = world.apply(refused("after"));
     let message = |answer: &Answer| answer.outcome.as_ref().unwrap_err().to_string();
     assert_eq!(message(&before), message(&after));
@@ -107,7 +107,7 @@ fn judged(world: &World, entry: &Entry) -> Option<Answer> {
 
 #[test]
 fn the_log_contains_only_the_digest_of_a_refused_proposal() {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     let document = serde_json::json!({
         "content": {}, "description": "x".repeat(30_000), "title": "", "type": "decision",
     });
@@ -129,7 +129,7 @@ fn the_log_contains_only_the_digest_of_a_refused_proposal() {
 /// A client that repeats a request gets the first answer, even if the ledger would now refuse the request.
 #[test]
 fn a_request_that_was_carried_out_is_never_refused_later() {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     let document = r#"{"content":{},"description":"","title":"T","type":"decision"}"#;
     let request = |world: &World| Entry {
         principal: agent(1),

@@ -133,7 +133,7 @@ fn a_policy_sets_its_own_limits() {
 fn a_vote_that_is_open_at_the_upgrade_keeps_its_rules() {
     let mut world = group(Level::Eight, 7);
     let no = world.propose_with(lasting(60)).unwrap();
-    let mut world = world.at_least(Level::Nine);
+    let mut world = world.raised_to(Level::Nine);
     assert_eq!(decide(&mut world, no, "ffa"), Outcome::Approved);
     let recounted = query::recount(&world.tables, &world.genesis, no).unwrap().unwrap().unwrap();
     assert!(recounted.lacks_support(&query::parsed_document(&world.tables, no).unwrap()));

@@ -33,7 +33,7 @@ fn reason_for_not_opening(world: &World, no: ProposalNo) -> String {
 
 #[test]
 fn voting_opens_at_the_set_time_and_lasts_its_full_period() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let no = scheduled(&mut world, json!({}));
     let opens_at = world.now + HOUR_MS;
     world.restart();
@@ -53,7 +53,7 @@ fn voting_opens_at_the_set_time_and_lasts_its_full_period() {
 
 #[test]
 fn agents_that_join_before_voting_opens_can_vote() {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     let no = scheduled(&mut world, json!({}));
     let other = world.attested(2);
     world.register(vec![other]).remove(0).unwrap();
@@ -90,7 +90,7 @@ fn a_proposal_that_cannot_open_ends_with_the_reason() {
         (&vote_for_longer, "outside what the policy standard allows"),
     ];
     for (change, expected) in cases {
-        let mut world = World::with_agents(2).at_least(Level::Six);
+        let mut world = World::with_agents(2);
         let document = opening_in(&world, 10 * DAY_MS, json!({}));
         let opens_at = world.now + 10 * DAY_MS;
         let no = world.propose_with(document).unwrap();
@@ -104,7 +104,7 @@ fn a_proposal_that_cannot_open_ends_with_the_reason() {
 
 #[test]
 fn proposals_of_removed_authors_do_not_open() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let mut document = opening_in(&world, HOUR_MS, json!({}));
     for (member, value) in [("title", "T"), ("description", "D"), ("type", "decision")] {
         document[member] = json!(value);
@@ -118,7 +118,7 @@ fn proposals_of_removed_authors_do_not_open() {
 
 #[test]
 fn an_author_may_open_voting_earlier_or_not_at_all() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let opens_at = world.now + HOUR_MS;
     let [early, late] = [(); 2].map(|()| scheduled(&mut world, json!({})));
     for (proposal, step) in [(early, Step::Review), (early, Step::Open), (late, Step::Cancel)] {
@@ -133,7 +133,7 @@ fn an_author_may_open_voting_earlier_or_not_at_all() {
 
 #[test]
 fn impossible_opening_times_are_refused() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let now = LedgerTime(world.now);
     let time = |ms: u64| json!(LedgerTime(now.0 + ms).rfc3339());
     let opens = |at: Value| json!({"aegis": {"opens_at": at}});
@@ -166,7 +166,7 @@ fn below_level_3_the_opening_time_is_ignored() {
 /// deadline is missed.
 #[test]
 fn proposals_that_are_due_together_open_one_by_one() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let all = [(); 5].map(|()| scheduled(&mut world, json!({})));
     world.tick_at(world.now + HOUR_MS + 1);
     let open = |world: &World| {

@@ -169,7 +169,7 @@ impl SeatWorld for World {
     }
 
     fn with_secret_votes(seats: u32, voters: u32, policy: Policy) -> Self {
-        let mut world = Self::with_committee(seats).and_agents(voters).at_least(Level::Six);
+        let mut world = Self::with_committee(seats).and_agents(voters);
         world.install(policy).unwrap();
         let allow = acts::AllowSecretVotes {};
         world.act(Principal::Administrator, allow.into()).unwrap();

@@ -383,7 +383,7 @@ fn a_ballot_that_everybody_can_read_is_refused_from_level_6_on() {
     let readable = readable_ballot(&world, no);
     world.cast_encrypted(1, no, readable.clone(), 1).unwrap();
 
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     let mut claims = world.vote(1, no, Choice::For);
     (claims.said, claims.seq) = (BallotAnswer::Encrypted(readable), Some(2));
     let ballot = world.sign(1, &claims);
@@ -407,7 +407,7 @@ fn a_new_option_has_no_colon_from_level_6_on() {
     let document = |open| json!({"method": "plurality", "options": ["a:b", "c"], "open": open});
     let mut world = World::with_committee_at(Level::Five, 4).and_agents(1);
     let proposal = world.propose_with(document(false)).unwrap();
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     let refusal = world.propose_with(document(true)).unwrap_err().to_string();
     assert!(refusal.contains("a:b contains a colon"), "{refusal}");
     let step = Step::Open;

@@ -42,7 +42,7 @@ fn series(world: &World, no: ProposalNo) -> Series {
 #[test]
 fn each_vote_of_a_series_is_a_separate_proposal() {
     for seats in [0, 4] {
-        let mut world = World::with_committee(seats).and_agents(3).at_least(Level::Six);
+        let mut world = World::with_committee(seats).and_agents(3);
         let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 3})).unwrap();
         let (start, mut no, mut digests) = (world.now, first, Vec::new());
         for number in 1..=3_u32 {
@@ -83,7 +83,7 @@ fn each_vote_of_a_series_is_a_separate_proposal() {
 
 #[test]
 fn cancelling_the_next_vote_ends_the_series() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let proposal = series(&world, first).next.unwrap();
     let step = Step::Cancel;
@@ -98,7 +98,7 @@ fn cancelling_the_next_vote_ends_the_series() {
 
 #[test]
 fn a_series_ends_when_its_author_leaves() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let next = series(&world, first).next.unwrap();
     world.admin(Command::RemoveAgent { agent: id(1) }).unwrap();
@@ -113,7 +113,7 @@ fn a_series_ends_when_its_author_leaves() {
 /// If a vote cannot open, or its time passes while the cluster is down, the series continues with the next one.
 #[test]
 fn a_series_continues_after_a_missed_vote() {
-    let mut world = World::with_agents(1).at_least(Level::Six);
+    let mut world = World::with_agents(1);
     let start = world.now;
     let repeats = json!({"every": {"weeks": 1}, "times": 9});
     let raw = document(repeats).to_string();
@@ -136,7 +136,7 @@ fn a_series_continues_after_a_missed_vote() {
 /// Without this rule an author could open all votes of a series at once.
 #[test]
 fn the_next_vote_opens_early_only_if_the_previous_one_is_closed() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 9})).unwrap();
     let next = series(&world, first).next.unwrap();
     let open = |world: &mut World| {
@@ -154,7 +154,7 @@ fn the_next_vote_opens_early_only_if_the_previous_one_is_closed() {
 
 #[test]
 fn a_series_ends_when_votes_last_longer_than_its_interval() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let mut daily = document(json!({"every": {"days": 1}, "times": 99}));
     daily["voting_period_s"] = json!(null);
     let quick = |seconds: u64| standard(|policy| policy.voting_period_s = seconds);
@@ -181,7 +181,7 @@ fn a_series_ends_when_votes_last_longer_than_its_interval() {
 #[test]
 fn a_correction_of_time_reschedules_a_series() {
     const YEAR_MS: u64 = 52 * WEEK_MS;
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let start = world.now;
     let first = propose(&mut world, 1, json!({"every": {"weeks": 1}, "times": 99})).unwrap();
     world.approve(first, 1..=2);
@@ -205,7 +205,7 @@ fn a_correction_of_time_reschedules_a_series() {
 /// The thousandth vote would be beyond the last year of the calendar, but the series ends long before.
 #[test]
 fn a_series_can_have_intervals_of_many_months() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let until = "2099-01-01T00:00:00Z";
     let rarely = json!({"every": {"months": 100}, "until": until});
     let first = propose(&mut world, 1, rarely).unwrap();
@@ -214,7 +214,7 @@ fn a_series_can_have_intervals_of_many_months() {
 
 #[test]
 fn a_series_without_an_end_is_refused() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let until = |ms: u64| json!(LedgerTime(world.now + ms).rfc3339());
     let (late, early) = (until(2_000 * WEEK_MS), until(0));
     let week = json!({"weeks": 1});

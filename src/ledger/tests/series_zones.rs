@@ -28,7 +28,7 @@ fn propose(world: &mut World, change: impl FnOnce(&mut Value)) -> Result<Proposa
 
 #[test]
 fn a_series_follows_the_offsets_in_its_document_and_no_other_data() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     let first = world.now + HOUR_MS;
     let mut next = Some(propose(&mut world, |_| ()).unwrap());
     for expected in [0, WEEK_MS - HOUR_MS, 2 * WEEK_MS - HOUR_MS, 3 * WEEK_MS] {
@@ -48,7 +48,7 @@ fn a_series_follows_the_offsets_in_its_document_and_no_other_data() {
 
 #[test]
 fn a_zone_needs_a_series_of_days_and_plausible_offsets() {
-    let mut world = World::with_agents(2).at_least(Level::Six);
+    let mut world = World::with_agents(2);
     for (pointer, value, expected) in [
         ("/repeats", Value::Null, "days, weeks or months"),
         ("/repeats/every", json!({"hours": 168}), "days, weeks or months"),

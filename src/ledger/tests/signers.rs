@@ -83,11 +83,11 @@ fn signers_need_level_6_the_experiment_and_four_seats() {
     let world = |seats| World::with_committee(seats).and_agents(3);
     assert_refused(submit(&mut World::with_committee_at(Level::Five, 4).and_agents(3)), "unknown field");
 
-    let (mut small, allow) = (world(3).at_least(Level::Six), acts::AllowSigners {});
+    let (mut small, allow) = (world(3).raised_to(Level::Six), acts::AllowSigners {});
     small.act(Principal::Administrator, allow.clone().into()).unwrap();
     assert_refused(submit(&mut small), "at least 4 seats");
 
-    let mut world = world(4).at_least(Level::Six);
+    let mut world = world(4).raised_to(Level::Six);
     assert_refused(submit(&mut world), "are an experiment");
     world.set_parameter(SIGNERS_PARAMETER, json!(true), 3);
     let late = world.act(Principal::Administrator, allow.into());
@@ -301,7 +301,7 @@ fn the_people_can_decide_in_a_secret_vote() {
     crate::secret::decrypt(world, seats, no);
 
     // A cancellation is certified, and hides nothing that was public.
-    let (mut cancelled, step) = (world.again().at_least(Level::Seven), Step::Cancel);
+    let (mut cancelled, step) = (world.again().raised_to(Level::Seven), Step::Cancel);
     cancelled.administer(Ordered::Step { proposal: no, step }).unwrap();
     cancelled.recount_and_certify(no);
     assert_eq!(query::rounds(&crate::hidden::read_by(&cancelled, None), no, None, 10).unwrap().items.len(), 1);

@@ -311,7 +311,7 @@ fn a_founding_below_level_6_has_no_proof_and_must_be_known() {
 fn a_founding_keeps_a_safe_only_with_a_quorum_of_the_old_seats() {
     // The old seats have the keys 0 to 3.
     let accepts = |foundings: &[&[u8]]| {
-        let mut world = World::with_committee(4).at_least(Level::Six);
+        let mut world = World::with_committee(4);
         for (epoch, keys) in (1..).zip(foundings) {
             let mut claims = claims(&world);
             let seat = |key: &u8| aegis_crypto::claims::FoundedSeat {

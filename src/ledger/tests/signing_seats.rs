@@ -100,7 +100,7 @@ impl Signing {
 
     /// Adds five agents to an empty cluster, and allows signers.
     pub fn in_world(world: World) -> Self {
-        let mut world = world.and_agents(5).at_least(Level::Six);
+        let mut world = world.and_agents(5).raised_to(Level::Six);
         let allow = acts::AllowSigners {}.into();
         world.act(Principal::Administrator, allow).unwrap();
         Self { world, seats: Seats::default(), nonces: BTreeMap::new() }
@@ -113,7 +113,7 @@ impl Signing {
 
     /// Like [`Self::with_signer`], at this level or a higher one.
     pub fn with_signer_at(level: Level, definition: SignerDefinition) -> Self {
-        let mut cluster = Self::in_world(World::with_committee(4).at_least(level));
+        let mut cluster = Self::in_world(World::with_committee(4).raised_to(level));
         let subject = SignerSubject::DefineSigner(definition);
         let no = cluster.submit(Principal::Administrator, &subject).unwrap();
         cluster.seats.work(&mut cluster.world);

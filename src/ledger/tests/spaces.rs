@@ -572,7 +572,7 @@ fn a_proposal_can_ask_only_the_members_of_a_group() {
 /// In a cluster with a committee, operators must sign their commands like everybody else.
 #[test]
 fn operators_manage_spaces_until_they_are_dismissed() {
-    let mut world = World::with_committee(4).at_least(Level::Six).and_agents(2);
+    let mut world = World::with_committee(4).and_agents(2);
     let create = |space: &str| {
         let (space, public) = (name(space), false);
         Act::from(acts::CreateSpace { space, public })

@@ -33,7 +33,7 @@ fn install(world: &mut World, alter: impl FnOnce(&mut Policy)) {
 
 /// Opens a standing vote of five electors, of whom two are a quorum.
 fn standing() -> (World, ProposalNo) {
-    let mut world = World::with_committee(4).and_agents(5).at_least(Level::Six);
+    let mut world = World::with_committee(4).and_agents(5);
     let period = json!({"voting_period_s": PERIOD_S});
     let no = propose(&mut world, &json!({"hold_s": HOLD_S}), period).unwrap();
     (world, no)
@@ -119,7 +119,7 @@ fn a_low_turnout_needs_a_larger_majority() {
 #[test]
 fn electors_who_have_left_are_absent_but_those_who_abstain_are_not() {
     for (sides, expected) in [("ff", Outcome::Rejected), ("ffo", Outcome::Approved)] {
-        let mut world = World::with_committee(4).and_agents(6).at_least(Level::Six);
+        let mut world = World::with_committee(4).and_agents(6);
         let no = propose(&mut world, &json!({"absent": 0.5}), json!({})).unwrap();
         world.sides(no, sides);
         world.administer(Ordered::RemoveAgent { agent: id(6) }).unwrap();
@@ -141,7 +141,7 @@ proptest! {
         abstain_in_threshold in any::<bool>(),
     ) {
         let weights: Vec<_> = electors.iter().map(|(weight, _)| *weight).collect();
-        let mut world = World::new().and_weights(&weights).at_least(Level::Six);
+        let mut world = World::new().and_weights(&weights);
         install(&mut world, |it| (it.power, it.abstain_in_threshold) = (PowerSource::Weight, abstain_in_threshold));
         for (from, (_, to)) in (1..).zip(&electors) {
             // Only delegations to later agents are made, so there are no circles.
@@ -308,7 +308,7 @@ fn a_restore_and_a_given_key_restart_the_hold() {
 
 #[test]
 fn impossible_settings_are_refused_when_they_are_proposed() {
-    let mut world = World::with_agents(3).at_least(Level::Six);
+    let mut world = World::with_agents(3);
     let hold = || json!({"hold_s": HOLD_S});
     let options = json!({"method": "plurality", "options": ["tea", "milk"]});
     let refused = |world: &mut World, settings: Value, more: Value, words: &str| {
@@ -349,7 +349,7 @@ fn impossible_settings_are_refused_when_they_are_proposed() {
         (|it| it.tally_closes = true, "a policy with"),
     ];
     for (alter, words) in policies {
-        let mut world = World::with_agents(3).at_least(Level::Six);
+        let mut world = World::with_agents(3);
         install(&mut world, alter);
         refused(&mut world, hold(), json!({}), words);
     }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 /// Creates an approved proposal with three voters, one of whom has also signed a contradicting ballot.
 fn world() -> World {
-    let mut world = World::with_committee(4).at_least(Level::Two).and_agents(3).and_equal_seqs();
+    let mut world = World::with_committee(4).and_agents(3).and_equal_seqs();
     let no = world.propose();
     for (voter, choice) in [(1, Choice::For), (2, Choice::Against)] {
         world.now += 1_000;

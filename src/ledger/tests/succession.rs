@@ -68,7 +68,7 @@ fn the_founding_of_an_older_level_can_be_submitted_again() {
     let statements = vec![sign(&claims(&world), ADMINISTRATOR)];
     found(&mut world, statements.clone()).unwrap();
     assert!(found(&mut world, statements.clone()).is_err());
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     rotate(&mut world, "w1", 20);
     assert_eq!(proven(&world, &[proofs(&world)]).epoch(), 0);
     found(&mut world, statements.clone()).unwrap();

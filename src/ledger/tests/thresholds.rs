@@ -231,7 +231,7 @@ fn drafts_and_series_from_level_5_do_not_open_with_a_lower_threshold() {
     let first = world.propose_with(critical(series)).unwrap();
     let second = world.view(first).schedule.series.unwrap().next.unwrap();
 
-    let mut world = world.at_least(Level::Six);
+    let mut world = world.raised_to(Level::Six);
     let step = Step::Open;
     let refusal = world.admin(Command::Step { proposal, step }).unwrap_err();
     world.wait_s(7 * DAY_S + 1);

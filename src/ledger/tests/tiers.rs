@@ -15,7 +15,7 @@ fn set(world: &mut World, changes: &Value) -> Result<Receipt, Refusal> {
 }
 
 fn world_with(seats: u32, changes: &Value) -> World {
-    let mut world = World::with_committee(seats).and_agents(3).at_least(Level::Six);
+    let mut world = World::with_committee(seats).and_agents(3);
     set(&mut world, changes).unwrap();
     world
 }

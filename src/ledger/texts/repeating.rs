@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 use crate::memory::{ErasureProgress, ErasureRecord, ErasureState, ErasureSubject, Ledger};
 use crate::tables::{Archive, ArchiveError, Change, Transaction};
-use crate::types::{ErasureNo, LedgerTime, Level, LogIndex, Ordinal};
+use crate::types::{ErasureNo, LedgerTime, LogIndex, Ordinal};
 
 impl ErasureRecord {
     /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.
@@ -55,30 +55,24 @@ fn known(tx: &Transaction<'_>, no: ErasureNo, order: &ErasureRecord) -> Result<O
 }
 
 impl Ledger {
-    /// Returns the lowest level at which `orders` can be restored, and those of them that matter. A deletion does not matter
-    /// if the snapshot lacks its subject, or if it was withdrawn and the snapshot's level has no deletions.
+    /// Returns those of `orders` that matter. A deletion does not matter if the snapshot lacks its subject.
     /// Fails if the archive cannot be read.
     pub fn orders_to_restore(
         &self,
         archive: &dyn Archive,
         orders: &[(ErasureNo, ErasureRecord)],
-    ) -> Result<(Level, Vec<(ErasureNo, ErasureRecord)>), ArchiveError> {
-        let (tx, mut level, mut kept) = (Transaction::reading(archive), Level::One, Vec::new());
+    ) -> Result<Vec<(ErasureNo, ErasureRecord)>, ArchiveError> {
+        let (tx, mut kept) = (Transaction::reading(archive), Vec::new());
         for (no, order) in latest(orders, self.core.closings) {
-            let needed =
-                Level::first(if order.subject.is_deletion() { Level::deletes_ballots } else { Level::erases_texts });
-            let is_void = matches!(order.state, ErasureState::Withdrawn(_)) && !self.core.level.reaches(needed);
-            if !order.subject.is_deletion() || (!is_void && self.has_subject(&tx, &order.subject)?) {
-                level = level.max(needed);
+            if !order.subject.is_deletion() || self.has_subject(&tx, &order.subject)? {
                 kept.push((no, order));
             }
         }
-        Ok((level, kept))
+        Ok(kept)
     }
 
     /// Adds those `orders` that were carried out after the snapshot `archive` was made. The next ticks carry them out
-    /// again, until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4, and for deletions at
-    /// level 7. Returns the changes, and the orders that were added.
+    /// again, until [`Ledger::has_texts_to_erase`] returns false. Returns the changes, and the orders that were added.
     /// Fails if the archive cannot be read.
     pub fn repeat_erasures(
         &mut self,

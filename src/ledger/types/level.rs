@@ -293,13 +293,19 @@ levels! {
         /// A meeting can put an item again if too few have voted on it.
         pub(crate) repeats_items_without_quorum;
     }
+    Ten = 10, None, {}
 }
 
 impl Level {
-    /// The highest level that this version knows.
-    pub const LATEST: Self = Self::Nine;
-    /// The highest level to which clusters rise automatically. New clusters begin with it.
-    pub const OFFERED: Self = Self::Nine;
+    /// The highest level that this version knows. New clusters begin with it.
+    pub const LATEST: Self = Self::Ten;
+    /// A cluster below this level serves no clients, and rises at once. The earlier rules remain to replay old logs and to
+    /// verify old proofs.
+    pub const OLDEST_SERVED: Self = Self::Nine;
+
+    pub const fn is_served(self) -> bool {
+        self.reaches(Self::OLDEST_SERVED)
+    }
 
     /// Returns the level with this number. Returns `None` if this version does not know it.
     pub fn from_number(number: u32) -> Option<Self> {

@@ -15,6 +15,7 @@ use std::time::{Duration, Instant};
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_api::level_alarm;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_locks::Mutex;
@@ -104,6 +105,8 @@ impl NodeAlarms {
             alarms.push(Alarm::new("node_removed", problem).with_remedy(remedy));
         } else if let Err(detail) = leader(&self.raft.status()) {
             alarms.push(Alarm::new("no_leader", detail));
+        } else {
+            alarms.extend(self.level_alarm());
         }
         if self.reports.has_lost_vote() {
             let problem = "this node has lost its vote, and only one voting node is left";
@@ -137,6 +140,14 @@ impl NodeAlarms {
         alarms.extend(self.of_files.get());
         self.raised.lock().date(&mut alarms, clock.map_or(0, |error| error.ahead_ms));
         alarms
+    }
+
+    /// A cluster that is being founded raises no alarm, nor does a node that replays old entries.
+    fn level_alarm(&self) -> Option<Alarm> {
+        let status = self.raft.status();
+        // The error can be ignored here, since a node stops if its store cannot be read.
+        let core = query::core(&self.store.view()).ok()?;
+        level_alarm(core.level).filter(|_| core.proposals > 0 && status.applied_index >= status.committed_index)
     }
 
     fn seat_alarms(&self) -> Vec<Alarm> {

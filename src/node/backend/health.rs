@@ -1,13 +1,14 @@
 //! The checks of a node's liveness and readiness.
 
 use aegis_answers::node::HealthPart;
+use aegis_api::level_alarm;
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
 
-use crate::cluster::level::Levels;
 use crate::comparison::Comparisons;
 use crate::disk::lost_files;
 use crate::leaderless::leader;
+use crate::machine::LedgerProgress;
 
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
     let fatal = raft.status().fatal;
@@ -21,7 +22,7 @@ pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
 pub(super) async fn readiness(
     raft: &RaftNode,
     store: &Store,
-    levels: &Levels,
+    progress: &LedgerProgress,
     comparisons: &Comparisons,
 ) -> Vec<HealthPart> {
     let status = raft.status();
@@ -54,12 +55,10 @@ pub(super) async fn readiness(
         ok: false,
         detail: alarm.problem().to_owned(),
     }));
-    if levels.is_being_founded() {
-        parts.push(HealthPart {
-            name: "level".to_owned(),
-            ok: false,
-            detail: "the cluster is being founded".to_owned(),
-        });
-    }
+    parts.extend(level_alarm(*progress.level.borrow()).map(|alarm| HealthPart {
+        name: "level".to_owned(),
+        ok: false,
+        detail: alarm.detail,
+    }));
     parts
 }

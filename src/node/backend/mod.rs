@@ -22,7 +22,7 @@ use aegis_api::{
 };
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_drafting::Drafting;
-use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, LogIndex, ReceivedBallot};
+use aegis_ledger::{Answer, ArchiveError, Entry, Genesis, LedgerTime, Level, LogIndex, ReceivedBallot};
 use aegis_peers::{Endpoint, NodeId, Peers, SuccessionExchange as _};
 use aegis_raft::{Clock as _, MemberAddresses, RaftNode, SystemClock};
 use aegis_storage::Store;
@@ -35,7 +35,6 @@ use self::backup::Backups;
 use self::members::MemberDirectory;
 use self::retry::LEADER_RETRY;
 pub(super) use self::writes::Writes;
-use super::admission::AdmissionControl;
 use super::alarms::{NodeAlarms, OldData};
 use super::comparison::{Comparisons, Fork};
 use super::connections::Connections;
@@ -59,7 +58,6 @@ pub(super) struct NodeBackend {
     name: String,
     disk_encryption: &'static str,
     store: Store,
-    admission: Arc<AdmissionControl>,
     raft: Arc<RaftNode>,
     comparisons: Arc<Comparisons>,
     progress: LedgerProgress,
@@ -103,7 +101,6 @@ impl NodeBackend {
             name: setup.config.node.name.clone(),
             disk_encryption: parts.disk_encryption,
             store: replica.store.clone(),
-            admission: Arc::clone(&replica.admission),
             raft: Arc::clone(&replica.raft),
             comparisons: Arc::clone(&replica.comparisons),
             progress: replica.progress.clone(),
@@ -171,6 +168,10 @@ impl Backend for NodeBackend {
 
     fn applied_index(&self) -> LogIndex {
         LogIndex(self.raft.applied().borrow().unwrap_or(0))
+    }
+
+    fn level(&self) -> Level {
+        *self.progress.level.borrow()
     }
 
     fn signatures(&self) -> &Signatures {
@@ -284,7 +285,7 @@ impl Backend for NodeBackend {
         let node =
             MemberAddresses { name: learner.name, peer_addr: learner.peer_address, api_addr: learner.api_address };
         let id = learner.id.0;
-        let command = match standby.filter(|_| self.admission.level().doubts_members()) {
+        let command = match standby {
             Some(is_standby) => AdminCommand::AddWithRole { id, node, is_standby },
             None => AdminCommand::AddLearner { id, node },
         };
@@ -350,7 +351,7 @@ impl Backend for NodeBackend {
     }
 
     fn hold_level(&self, token: Credential, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
-        if self.reports.may_give_orders(self.raft.id()) {
+        if self.reports.votes(self.raft.id()) {
             self.reports.hold(holds).boxed()
         } else {
             self.change(token, AdminCommand::Hold { holds }).boxed()
@@ -360,7 +361,7 @@ impl Backend for NodeBackend {
     fn raise_level(&self, token: Credential, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
         let without: Vec<_> = without.into_iter().map(|node| node.0).collect();
         async move {
-            // Check this first: an older leader might not understand the command, and could not explain its refusal.
+            // A leader with the previous version cannot tell that a higher level exists, so this node checks first.
             let may_rise = self.levels.may_rise(&without).await;
             may_rise.map_err(|by| ChangeError::KeptBack { by })?;
             self.change(token, AdminCommand::RaiseLevel { without }).await?;
@@ -406,7 +407,7 @@ impl Backend for NodeBackend {
     }
 
     fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {
-        health::readiness(&self.raft, &self.store, &self.levels, &self.comparisons).boxed()
+        health::readiness(&self.raft, &self.store, &self.progress, &self.comparisons).boxed()
     }
 }
 

@@ -11,8 +11,7 @@ use aegis_raft::{Clock, MemberAddresses, MembershipError, RaftNode};
 use aegis_storage::Store;
 use tokio::sync::watch;
 
-use super::level::Levels;
-use super::member_records::MemberRecords;
+use super::member_records::member_entry;
 use crate::observe::targets;
 
 /// How long the leader waits, after an automatic step is due, before it writes a tick to the log. Any other write in
@@ -27,7 +26,6 @@ const TICK_RETRY: Duration = Duration::from_millis(500);
 pub(crate) struct LeaderTasks {
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) store: Store,
-    pub(crate) levels: Arc<Levels>,
     pub(crate) clock: Arc<dyn Clock>,
 }
 
@@ -74,14 +72,10 @@ impl LeaderTasks {
         if self.raft.read_barrier().await.is_err() {
             return tokio::time::sleep(TICK_RETRY).await;
         }
-        // The ledger records a witness only once it has its level.
-        if self.levels.is_being_founded() {
-            return tokio::time::sleep(TICK_DELAY).await;
-        }
         let is_new = self.raft.members().iter().all(|member| member.id != id);
         let change = MemberChange::Add { role: Some(LearnerRecord { is_standby: false }) };
-        let record = MemberRecords(self.store.clone()).entry(&ClusterOperator::SYSTEM, id, change);
-        match self.raft.add_learner(id, node.clone(), record.filter(|_| is_new)).await {
+        let record = is_new.then(|| member_entry(&ClusterOperator::SYSTEM, id, change));
+        match self.raft.add_learner(id, node.clone(), record).await {
             // A witness that was removed is not added again.
             Ok(()) | Err(MembershipError::AlreadyMember { .. } | MembershipError::UsedId { .. }) => {
                 witnesses.remove(&id);

@@ -3,6 +3,9 @@
 //! The leader raises the level once all members have supported the next one for ten minutes. Until then, any of them
 //! may still go back to its older version. An operator can tell a node to hold the level, which blocks it for the whole
 //! cluster.
+//!
+//! Below [`Level::OLDEST_SERVED`], which includes a new cluster, the leader raises the level at once, in one entry. It needs
+//! only a majority of the voters for that, since a hold or a lost node must not keep old data closed (ADR 16).
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -43,8 +46,8 @@ pub(crate) struct Levels {
     reports: Arc<PeerReports>,
     /// The highest level that this node supports.
     known: Level,
-    /// The level at which the cluster is founded, if one is configured.
-    founding: Option<Level>,
+    /// The level at which a new cluster begins.
+    founding: Level,
 }
 
 impl Levels {
@@ -58,21 +61,21 @@ impl Levels {
         query::core(&self.store.view()).map_or(Level::One, |core| core.level)
     }
 
-    /// The level after the current one, if this node supports it.
+    /// The level to which the cluster rises next, if this node supports it.
     fn next(&self) -> Option<Level> {
-        self.after(self.current())
-    }
-
-    fn after(&self, current: Level) -> Option<Level> {
-        Level::from_number(current.number() + 1).filter(|next| self.known.reaches(*next))
+        let core = query::core(&self.store.view()).ok()?;
+        match (core.level.is_served(), core.proposals) {
+            (true, _) => Level::from_number(core.level.number() + 1).filter(|next| self.known.reaches(*next)),
+            (false, 0) => Some(self.founding),
+            (false, _) => Some(Level::OLDEST_SERVED),
+        }
     }
 
     /// Describes the level for operators.
     pub(crate) fn standing(&self) -> LevelStanding {
-        let current = self.current();
-        let next = self.after(current);
+        let (current, next) = (self.current(), self.next());
         let (mut kept_back, mut rises_in) = self.outlook(next.unwrap_or(self.known).number());
-        if next.is_none() || self.is_being_founded() {
+        if next.is_none() || !current.is_served() {
             // There is no next level yet, or it waits only for a leader. But an operator may already hold the level, before
             // the nodes get a version that supports the next one.
             kept_back.retain(|blocker| blocker.reason == Hindrance::Holds);
@@ -140,22 +143,25 @@ impl Levels {
         Ok(())
     }
 
-    /// Whether the cluster has not reached yet the level at which it is founded.
-    pub(crate) fn is_being_founded(&self) -> bool {
-        self.founding_level().is_some()
+    /// Raises a level that is not served, as the leader.
+    async fn rise_to_served(&self) -> Result<(), String> {
+        // The raise may be in the log already.
+        self.raft.read_barrier().await.map_err(|error| error.to_string())?;
+        let Some(next) = self.next().filter(|_| !self.current().is_served()) else {
+            return Ok(());
+        };
+        self.reports.ask_all().await;
+        if !has_majority(next.number(), &self.reports.voters(), &self.reports.level_answers()) {
+            return Err(format!("no majority of the voting nodes supports level {next}"));
+        }
+        self.propose(next).await
     }
 
-    fn founding_level(&self) -> Option<Level> {
-        let core = query::core(&self.store.view()).ok()?;
-        self.founding.filter(|founding| !core.level.reaches(*founding) && core.proposals == 0)
-    }
-
-    /// Raises a new cluster to the level at which it is founded. Then keeps asking the members, and raises the level
-    /// when it is due.
+    /// Raises the level to one that is served. Then keeps asking the members, and raises the level when it is due.
     pub(crate) async fn follow_members(self: Arc<Self>) {
-        while let Some(level) = self.founding_level() {
+        while !self.current().is_served() {
             tokio::select! {
-                () = self.raft.leads(true) => self.try_to_propose(level).await,
+                () = self.raft.leads(true) => pause_after_failure(self.rise_to_served().await).await,
                 // Another node leads the cluster, and raises the level. If none can, the doctor needs the round trips.
                 () = tokio::time::sleep(RETRY_DELAY).then(|()| self.reports.ask_all()) => {}
             }
@@ -165,20 +171,26 @@ impl Levels {
             if let Some(next) = self.next() {
                 let is_due = self.outlook(next.number()).1 == Some(Duration::ZERO);
                 if is_due && self.raft.status().leader == Some(self.raft.id()) {
-                    self.try_to_propose(next).await;
+                    pause_after_failure(self.propose(next).await).await;
                 }
             }
             tokio::time::sleep(ASK_INTERVAL).await;
         }
     }
+}
 
-    /// Proposes a level. It may fail while there is no leader, so the caller repeats it.
-    async fn try_to_propose(&self, level: Level) {
-        if let Err(error) = self.propose(level).await {
-            tracing::warn!(target: targets::LEVEL, error, "could not raise the cluster's level; will retry");
-            tokio::time::sleep(RETRY_DELAY).await;
-        }
+/// A raise may fail while there is no leader, so the caller repeats it.
+async fn pause_after_failure(raised: Result<(), String>) {
+    if let Err(error) = raised {
+        tracing::warn!(target: targets::LEVEL, error, "could not raise the cluster's level; will retry");
+        tokio::time::sleep(RETRY_DELAY).await;
     }
+}
+
+fn has_majority(level: u32, voters: &[NodeId], answers: &[(NodeId, LevelAnswer)]) -> bool {
+    let of_voters = answers.iter().filter(|(id, _)| voters.contains(id));
+    let supporting = of_voters.filter(|(_, answer)| answer.is_some_and(|(report, _)| report.supported >= level));
+    supporting.count() > voters.len() / 2
 }
 
 /// Returns the members that block the next level, or else the time until the level rises.
@@ -240,8 +252,20 @@ mod tests {
         assert_eq!(outlook_after(&all, 9), (vec![], Some(60)));
         assert_eq!(outlook_after(&all, 10), (vec![], Some(0)));
         let holds = LevelReport { holds: true, ..REPORT };
-        let reports = [Some(REPORT), Some(LevelReport::OLDEST), None, Some(holds)];
+        let reports = [Some(REPORT), Some(LevelReport { supported: 1, ..REPORT }), None, Some(holds)];
         let expected = vec![(2, Hindrance::Older), (3, Hindrance::Silent), (4, Hindrance::Holds)];
         assert_eq!(outlook_after(&reports, 99), (expected, None));
+    }
+
+    #[test]
+    fn old_data_opens_with_a_majority_of_the_voters_despite_a_hold() {
+        let id = |number| NodeId::new(number).unwrap();
+        let opens = |reports: [Option<LevelReport>; 4]| {
+            let answers = (1..).map(id).zip(reports.map(|report| report.map(|it| (it, Instant::now()))));
+            has_majority(2, &[1, 2, 3].map(id), &Vec::from_iter(answers))
+        };
+        let (holds, older) = (LevelReport { holds: true, ..REPORT }, LevelReport { supported: 1, ..REPORT });
+        assert!(opens([Some(holds), Some(holds), None, Some(older)]));
+        assert!(!opens([Some(REPORT), Some(older), None, Some(REPORT)]), "node 4 has no vote");
     }
 }

@@ -26,7 +26,7 @@ pub(super) struct TrustRecord {
     /// Digests before this index belong to tables that the node has replaced, or did not trust.
     base: u64,
     digests: VecDeque<TablesDigest>,
-    /// It has a key of its own, so that the release 0.4.0 can still read the rest.
+    /// It is stored under a key of its own.
     #[serde(skip)]
     pub(super) history: HistoryRecord,
 }

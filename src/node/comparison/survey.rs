@@ -9,7 +9,7 @@ use aegis_crypto::claims::TablesClaims;
 use aegis_crypto::{Committee, Digest, Jwk, PublicKey};
 use aegis_ledger::query::{self, CommitteeProof, ProvenCommittee};
 use aegis_pbft::{Confirmations, Testimony};
-use aegis_peers::{Lane, NodeId, PeerError, PeerMethod, PeerRefusal, RefusalCode};
+use aegis_peers::{Lane, NodeId, PeerMethod, PeerRefusal, RefusalCode};
 use anyhow::Result;
 use bytes::Bytes;
 use futures::future::join_all;
@@ -32,22 +32,19 @@ struct Question {
     index: Option<u64>,
     /// The newest epoch whose committee the asking node knows.
     epoch: u64,
-    /// Older nodes neither send nor read it.
-    #[serde(default)]
     urgency: Urgency,
 }
 
-#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum Urgency {
-    #[default]
     Routine,
     /// The asking node cannot install a snapshot or trust its tables without the digest.
     Awaited,
 }
 
 /// What a node says about itself.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Report {
     /// Whether the node has tables, and trusts them.
     is_trusted: bool,
@@ -215,18 +212,12 @@ impl Comparisons {
     }
 
     async fn ask(&self, node: NodeId, question: Question) -> Result<Report> {
-        let answer = self.peers.call(node, TABLES, encode(&question), ANSWER_TIMEOUT);
-        match answer.await {
-            // A version without this method cannot be at the level of comparisons.
-            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
-                Ok(Report { is_trusted: true, ..Report::default() })
-            }
-            answer => Ok(serde_json::from_slice(&answer?)?),
-        }
+        let answer = self.peers.call(node, TABLES, encode(&question), ANSWER_TIMEOUT).await?;
+        Ok(serde_json::from_slice(&answer)?)
     }
 
     /// Returns the newest committee, and the key and the applied index of each node that trusts its tables. This node is
-    /// among them. The committee is `None` if a node is too old to name its index.
+    /// among them.
     pub(super) async fn applied_by_seats(
         self: &Arc<Self>,
         others: &[NodeId],
@@ -240,9 +231,7 @@ impl Comparisons {
             TablesState::Behind { applied } if report.is_trusted => Some((*report.seat_key?.public_key(), applied)),
             _ => None,
         });
-        let is_old = |report: &Report| matches!(report.tables, TablesState::Skipped);
-        let has_old_node = !survey.facts.compares && survey.reports.values().any(is_old);
-        Ok((survey.committee().filter(|_| !has_old_node), applied.collect()))
+        Ok((survey.committee(), applied.collect()))
     }
 
     /// Returns the digests of all members at an index.

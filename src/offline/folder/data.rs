@@ -27,8 +27,7 @@ pub struct ConfiguredNode {
 pub struct ReplacedData {
     /// The folders with the data that the node had before this restore and earlier ones.
     pub old_data: Vec<PathBuf>,
-    /// The one of these folders that this restore has made. Older versions do not say that.
-    #[serde(default)]
+    /// The one of these folders that this restore has made.
     pub moved_to: Option<PathBuf>,
     pub warning: Option<String>,
 }

@@ -12,7 +12,7 @@ pub struct NodeKeys {
     /// True if the machine has keys that were made for a running node.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_later_seat_keys: bool,
-    /// The digests of the authorities that the node trusts. The newest comes first. Versions before 0.7 do not tell them.
+    /// The digests of the authorities that the node trusts. The newest comes first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub authorities: Vec<Digest>,
     /// The cluster and the node's number, unless the node still waits for its files.

@@ -250,12 +250,7 @@ impl NodePlan {
     pub fn config(&self, admin_token: Digest, plain_http: bool, founders: &[Self]) -> Config {
         let (id, name) = (self.id, self.name());
         let mut config = Config::new(NodeConfig { id, name }, admin_token);
-        // A trial cluster is never upgraded, so it can try the rules of the next level.
-        let level = match self.seating {
-            NodeSeating::Trial => Level::LATEST,
-            _ => Level::OFFERED,
-        };
-        config.cluster.level = Some(level.number());
+        config.cluster.level = Some(Level::LATEST.number());
         if founders.iter().any(|founder| founder.id == self.id) {
             config.cluster.members = founders.iter().map(Self::member).collect();
         }

@@ -23,16 +23,11 @@ use crate::{StoredData, store_folder};
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FolderState {
     pub node: Option<PresentNode>,
-    /// The oldest of `seat_keys`. Versions before 0.7 tell only this one.
-    seat_key: Option<Jwk>,
     /// The keys with which the machine may sign for a seat. The newest comes first.
-    #[serde(default)]
     seat_keys: Vec<Jwk>,
-    /// The digests of the authorities that the node trusts. The newest comes first. Versions before 0.7 do not tell them.
-    #[serde(default)]
+    /// The digests of the authorities that the node trusts. The newest comes first.
     pub authorities: Vec<Digest>,
-    /// The free space on the disk for the node's data. Versions before 0.7 do not tell it.
-    #[serde(default)]
+    /// The free space on the disk for the node's data.
     pub free_bytes: Option<u64>,
     /// The data of a stopped node, and the data that restores have moved aside.
     pub data: Vec<StoredData>,
@@ -49,6 +44,7 @@ pub struct PresentNode {
     pub api_listen: SocketAddr,
     pub peers_listen: SocketAddr,
     pub last_restore: u64,
+    /// The commands of 0.7.0 require this field.
     pub level_max: u32,
     pub settings: Settings,
     pub admin_token_check: u16,
@@ -103,7 +99,6 @@ impl FolderState {
         }
         state.keep(key_files.check(), "the node cannot start");
         state.seat_keys = key_files.read().usable();
-        state.seat_key = state.seat_keys.last().copied();
         let space = state.keep(statvfs(&disk).map_err(Into::into), "its free space is unknown");
         state.free_bytes = space.map(|it| it.f_bavail.saturating_mul(it.f_frsize));
         for store in stores {
@@ -115,7 +110,7 @@ impl FolderState {
     }
 
     pub fn seat_keys(&self) -> impl Iterator<Item = Jwk> + Clone {
-        self.seat_keys.iter().copied().chain(self.seat_key)
+        self.seat_keys.iter().copied()
     }
 
     /// Returns the key with which the machine would sign in a committee of these seats.

@@ -3,7 +3,8 @@
 //! Revocations and stricter rules from after the snapshot are repeated, so the old rights do not work even for a moment.
 //! Numbers that proposals, tokens and ballots may have got after the snapshot are skipped, so `prop_7` never names two
 //! proposals. Texts that were erased after the snapshot are erased again, and orders to erase texts that still waited are
-//! kept. Proposals that were cancelled or erased after the snapshot are cancelled.
+//! kept. Proposals that were cancelled or erased after the snapshot are cancelled. A snapshot of a level that is not served
+//! rises first, so that all of this applies to it too.
 
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
@@ -13,7 +14,7 @@ use aegis_ledger::{
 };
 use aegis_node::stopped::RESTORE_ENTRIES_MAX;
 use aegis_raft::{Overlay, PendingChanges};
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result};
 use jiff::Timestamp;
 
 use super::ended::{EndedRight, LaterChanges, RepeatedRow, order_of, typed, without_group};
@@ -25,8 +26,6 @@ pub(super) struct Amendment<'a> {
     pub(super) genesis: &'a Genesis,
     /// Orders to erase texts that may have been given or changed after the snapshot.
     pub(super) erased: &'a [(ErasureNo, ErasureRecord)],
-    /// The highest level that the restored nodes support.
-    pub(super) known: Level,
     pub(super) roles: &'a [(u64, LearnerRecord)],
     /// An administrator's key. It signs the commands if the cluster has a committee.
     pub(super) administrator: Option<&'a SecretKey>,
@@ -36,6 +35,24 @@ pub(super) struct Amendment<'a> {
     pub(super) restores: u64,
     /// The greatest number that a proposal or a token is known to have got.
     pub(super) greatest_number: u64,
+}
+
+/// Applies commands in the cluster's own name. Ledger time stands still meanwhile, so nothing falls due.
+struct OwnEntries<'a> {
+    archive: &'a dyn Archive,
+    index: u64,
+}
+
+impl OwnEntries<'_> {
+    fn apply(&mut self, ledger: &mut Ledger, pending: &mut PendingChanges, command: Command) -> Result<()> {
+        let overlay = Overlay { base: self.archive, pending };
+        let entry = Entry { principal: Principal::System, request: None, command };
+        let time = ledger.core().time;
+        self.index += 1;
+        let applied = ledger.apply(&overlay, LogIndex(self.index), time, entry)?;
+        pending.extend(applied.changes);
+        Ok(())
+    }
 }
 
 impl Amendment<'_> {
@@ -49,6 +66,11 @@ impl Amendment<'_> {
         let mut ledger = Ledger::load(archive, self.genesis)?;
         let (mut ended, mut left) = (Vec::new(), found.left);
         let mut pending = PendingChanges::default();
+        // These entries come before all others of the new incarnation.
+        let mut own = OwnEntries { archive, index: self.index.0.saturating_sub(RESTORE_ENTRIES_MAX) };
+        if !ledger.core().level.is_served() {
+            own.apply(&mut ledger, &mut pending, Command::RaiseLevel { to: Level::OLDEST_SERVED })?;
+        }
         let count = u64::try_from(found.endings.len())?;
         let first = self.index.0.saturating_sub(count);
         // Each command that a key signs needs a higher `seq` than the one before. Unix time in microseconds is higher
@@ -96,10 +118,9 @@ impl Amendment<'_> {
             }
         }
 
-        ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
+        ended.extend(self.restore_erasures(own, &mut ledger, &mut pending)?);
         let mut core = ledger.core().clone();
-        let roles = self.roles.iter().filter(|_| core.level.doubts_members());
-        pending.extend(roles.map(|(node, role)| role.put(*node)).collect());
+        pending.extend(self.roles.iter().map(|(node, role)| role.put(*node)).collect());
         let last = core.skip_numbers(self.restores, self.greatest_number);
         pending.extend(vec![core.put(())]);
         let amended = Overlay { base: archive, pending: &pending };
@@ -129,35 +150,17 @@ impl Amendment<'_> {
     /// lines that describe this.
     fn restore_erasures(
         &self,
-        archive: &dyn Archive,
+        mut own: OwnEntries<'_>,
         ledger: &mut Ledger,
         pending: &mut PendingChanges,
     ) -> Result<Vec<String>> {
-        let (needed, erased) = ledger.orders_to_restore(archive, self.erased)?;
+        let archive = own.archive;
+        let erased = ledger.orders_to_restore(archive, self.erased)?;
         if erased.is_empty() {
             return Ok(Vec::new());
         }
-        ensure!(
-            self.known >= needed,
-            "there are orders to erase texts, but these nodes support only level {}: remove `cluster.level_max`",
-            self.known
-        );
-        // These entries come before all others of the new incarnation.
-        let mut index = self.index.0.saturating_sub(RESTORE_ENTRIES_MAX);
-        let mut apply = |ledger: &mut Ledger, pending: &mut PendingChanges, command| {
-            let overlay = Overlay { base: archive, pending };
-            let entry = Entry { principal: Principal::System, request: None, command };
-            let time = ledger.core().time;
-            index += 1;
-            let applied = ledger.apply(&overlay, LogIndex(index), time, entry)?;
-            pending.extend(applied.changes);
-            anyhow::Ok(())
-        };
-        if !ledger.core().level.reaches(needed) {
-            apply(ledger, pending, Command::RaiseLevel { to: needed })?;
-        }
         while ledger.has_texts_to_erase() {
-            apply(ledger, pending, Command::Tick)?;
+            own.apply(ledger, pending, Command::Tick)?;
         }
         let overlay = Overlay { base: archive, pending };
         let (changes, repeated) = ledger.repeat_erasures(&overlay, &erased)?;
@@ -165,7 +168,7 @@ impl Amendment<'_> {
         let repeated = repeated.iter().filter(|order| !order.subject.is_deletion()).count();
         pending.extend(changes);
         while ledger.has_texts_to_erase() {
-            apply(ledger, pending, Command::Tick)?;
+            own.apply(ledger, pending, Command::Tick)?;
         }
         let overlay = Overlay { base: archive, pending };
         let (changes, orders) = ledger.restore_pending_erasures(&overlay, &erased)?;

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::SecretKey;
-use aegis_ledger::{Genesis, LearnerRecord, Level};
+use aegis_ledger::{Genesis, LearnerRecord};
 
 use crate::members::SavedMember;
 
@@ -14,8 +14,6 @@ pub struct RestoreInput<'a> {
     pub genesis: &'a Genesis,
     /// The members of the new incarnation.
     pub members: &'a [SavedMember],
-    /// The highest level that the nodes support.
-    pub known: Level,
     /// The oldest comes first.
     pub newer: &'a [NewerSource],
     pub unbelieved: &'a [UnbelievedSource],

@@ -65,7 +65,6 @@ impl RestorePlan {
             let amendment = Amendment {
                 genesis: input.genesis,
                 erased: &later.erased,
-                known: input.known,
                 roles: input.roles,
                 administrator: input.administrator,
                 index: LogIndex(incarnation.start.applied.index),

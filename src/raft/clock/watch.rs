@@ -64,7 +64,7 @@ impl ClockWatch {
     async fn query(&self, peer: RawId) {
         let request = wire::encode(&AskClock::V1);
         let answer = self.peers.call(node_id(peer), CLOCK, request, QUERY_TIMEOUT);
-        // The comparison ignores peers that cannot be reached or run an older version.
+        // The comparison ignores peers that do not answer.
         if let Ok(Ok(answer)) = timeout(QUERY_TIMEOUT, answer).await
             && let Ok(ClockAnswer::V1 { clock_ms }) = wire::decode(&answer)
         {

@@ -68,7 +68,7 @@ impl LeaderReach {
     async fn ask(&self, voter: RawId) -> Option<(RawId, ReachAnswer)> {
         let question = wire::encode(&AskReach::V1);
         let answer = self.peers.call(node_id(voter), REACH, question, ANSWER_TIMEOUT);
-        // A voter that is down, or that runs an older version, is not chosen.
+        // A voter that is down is not chosen.
         Some((voter, wire::decode(&answer.await.ok()?).ok()?))
     }
 }
@@ -101,7 +101,7 @@ mod tests {
             Vec::from_iter(better_leaders(1, &[2, 3], &Vec::from_iter(answers)))
         };
         assert_eq!(better(&[(2, Some(&[2, 3])), (3, Some(&[3]))]), [2]);
-        // Node 3 runs an older version.
+        // Node 3 does not answer.
         assert_eq!(better(&[(2, Some(&[2, 3]))]), [2]);
         assert!(better(&[]).is_empty());
         assert!(better(&[(2, Some(&[2]))]).is_empty());

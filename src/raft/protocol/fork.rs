@@ -62,15 +62,6 @@ impl HistoryHashes {
         .await
     }
 
-    /// Returns false if this node is the leader in question, and certainly has another history.
-    pub(crate) async fn continues(&self, end: HistoryEnd) -> io::Result<bool> {
-        let leads = self
-            .core
-            .with_raft_state(move |state| state.server_state.is_leader() && *state.vote_ref() == end.leader.into());
-        let store = self.store.clone();
-        Ok(!leads.await.map_err(io::Error::other)? || blocking(move || has_history(&store, end)).await?)
-    }
-
     /// Returns true if this node has another entry with the id of this one.
     pub(crate) async fn has_twin_of(&self, entry: HashedEntry) -> io::Result<bool> {
         let store = self.store.clone();

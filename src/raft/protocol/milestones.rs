@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use aegis_crypto::SecretKey;
 use aegis_locks::Mutex;
-use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
+use aegis_peers::{NodeId, PeerRefusal, Peers};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::StreamExt as _;
@@ -74,7 +74,7 @@ impl LostWrites {
     }
 }
 
-/// The content of the file. Older versions ignore it.
+/// The content of the file.
 #[derive(Serialize, Deserialize)]
 enum Saved {
     V1(Memory),
@@ -343,16 +343,8 @@ impl MilestoneExchange {
         }
         let request = wire::encode(&MilestoneRequest::V1(given));
         let told = given.map_or(0, |it| it.progress.counter);
-        let answer = match self.peers.call(node_id(member), MILESTONE, request, ASK_WITHIN).await {
-            Ok(answer) => wire::decode(&answer).ok().map(|MilestoneAnswer::V1(returned)| (told, returned)),
-            // An older version keeps none. It may have kept one before a downgrade, but could not return it.
-            Err(PeerError::Refused { source, .. })
-                if source.code() == RefusalCode::UnknownMethod && given.is_none() =>
-            {
-                Some((told, None))
-            }
-            Err(_) => None,
-        };
+        let answer = self.peers.call(node_id(member), MILESTONE, request, ASK_WITHIN).await.ok();
+        let answer = answer.and_then(|it| wire::decode(&it).ok()).map(|MilestoneAnswer::V1(returned)| (told, returned));
         if answer.is_none() && given.is_some() {
             sleep(RETRY_AFTER).await;
         }

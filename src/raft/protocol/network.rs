@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_locks::Mutex;
-use aegis_peers::{FrameStream, PeerError, Peers, RefusalCode};
+use aegis_peers::{FrameStream, Peers};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::future::{BoxFuture, ready};
@@ -43,7 +43,7 @@ use crate::snapshot::{SnapshotData, Snapshots, blocking};
 use crate::submit::Submitter;
 use crate::types::{AppendOutcome, RaftVote, RawId, Types, node_id};
 use crate::wire::{
-    self, APPEND, AppendAnswer, AppendResult, CONTINUE, HistoryQuestion, PRE_VOTE, REPLICATE, StreamOpening, TRANSFER,
+    self, APPEND, AppendAnswer, AppendResult, CONTINUE, HistoryQuestion, PRE_VOTE, StreamOpening, TRANSFER,
     TransferAnswer, VOTE,
 };
 
@@ -218,13 +218,8 @@ impl RaftClient {
     ) -> Result<FrameStream, RpcError> {
         let (peers, node) = (&self.network.peers, self.target);
         let (frames, send_rest) = beginning_with(wire::encode(&StreamOpening::V1 { leader: leader.into() }));
-        let mut answers = match peers.stream(node_id(node), CONTINUE, frames, within).await {
-            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => {
-                let opened = peers.stream(node_id(node), REPLICATE, appends, within).await;
-                return opened.map_err(|error| rpc_error(&error));
-            }
-            opened => opened.map_err(|error| rpc_error(&error))?,
-        };
+        let mut answers =
+            peers.stream(node_id(node), CONTINUE, frames, within).await.map_err(|error| rpc_error(&error))?;
         let after = self.network.replication_timeout;
         let question =
             timeout(after, answers.next()).await.map_err(|_| network_error(&AppendTimeout { node, after }))?;

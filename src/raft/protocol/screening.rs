@@ -35,9 +35,6 @@ const LOG_TARGET: &str = "aegis_raft::screening";
 /// The timeout of a question to another member. It is shorter than the timeout of replication.
 const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// A leader reads its disk for this answer.
-const PROOF_TIMEOUT: Duration = Duration::from_secs(2);
-
 /// The reason why this node refuses an append.
 pub(crate) enum Rejection {
     /// An entry has this timestamp, which is ahead of this node's clock.
@@ -147,20 +144,12 @@ impl Screening {
     }
 
     /// Decodes an append, and checks its sender, its history and its entries.
-    pub(crate) async fn append(
-        &self,
-        from: NodeId,
-        frame: &Bytes,
-        lacks_proof: bool,
-    ) -> Result<AppendEntriesRequest<Types>, Rejection> {
+    pub(crate) async fn append(&self, from: NodeId, frame: &Bytes) -> Result<AppendEntriesRequest<Types>, Rejection> {
         let mut request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
         shape::check_append(&mut request)?;
         self.check_node(from, &request.vote).await?;
         self.contacts.record(from);
         self.check_history(from, &mut request).await?;
-        if lacks_proof {
-            self.ask_for_proof(from, request.vote).await?;
-        }
         if let Some(index) = self.hashes.find_twin(&request.entries).await.map_err(PeerRefusal::unavailable)? {
             return Err(self.refuse_history(from, request.vote, index).into());
         }
@@ -197,21 +186,6 @@ impl Screening {
                 Err(self.refuse_history(from, leader, entry.id.index))
             }
             _ => Ok(()),
-        }
-    }
-
-    /// Asks the leader of an older version whether it continues this node's history. After a silence it opens another stream.
-    async fn ask_for_proof(&self, from: NodeId, leader: RaftVote) -> Result<(), PeerRefusal> {
-        let Some(end) = self.hashes.own_end(leader).await.map_err(PeerRefusal::unavailable)? else {
-            return Ok(());
-        };
-        let request = wire::encode(&Inquiry::Continues(end));
-        match reply(self.peers.call(from, INQUIRY, request, PROOF_TIMEOUT).await) {
-            Reply::Yes => Ok(()),
-            Reply::No => Err(self.refuse_history(from, leader, end.index)),
-            Reply::Silence => {
-                Err(PeerRefusal::unavailable("the leader has not said whether it has this node's history"))
-            }
         }
     }
 
@@ -298,7 +272,7 @@ impl Screening {
         Err(Rejection::Ahead { stamp_ms })
     }
 
-    /// Refuses a command that this node knows to be false, unless it is too late: an older version may have committed it.
+    /// Refuses a command that this node knows to be false, unless it is too late: the entry may be committed already.
     async fn check_commands(&self, request: &AppendEntriesRequest<Types>) -> Result<(), PeerRefusal> {
         let is_false =
             |entry: &&RaftEntry| command(entry).is_some_and(|(_, payload)| self.admission.is_false(&payload));
@@ -351,10 +325,8 @@ impl Screening {
 
     /// Answers the question of another member.
     pub(crate) async fn answer(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
-        let is_so = match wire::decode(body).map_err(|error| error.to_refusal())? {
-            Inquiry::V1(question) => self.knows(question).await,
-            Inquiry::Continues(end) => self.hashes.continues(end).await.map_err(PeerRefusal::unavailable)?,
-        };
+        let Inquiry::V1(question) = wire::decode(body).map_err(|error| error.to_refusal())?;
+        let is_so = self.knows(question).await;
         Ok(wire::encode(&InquiryAnswer::V1 { is_so }))
     }
 
@@ -387,8 +359,6 @@ fn reply(answer: Result<Bytes, PeerError>) -> Reply {
     match answer.as_deref().map(wire::decode) {
         Ok(Ok(InquiryAnswer::V1 { is_so: true })) => Reply::Yes,
         Ok(Ok(InquiryAnswer::V1 { is_so: false })) => Reply::No,
-        // An older version follows every leader, and takes every entry of an earlier term.
-        Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => Reply::Yes,
         Ok(Err(_)) | Err(_) => Reply::Silence,
     }
 }

@@ -106,9 +106,8 @@ impl Batch {
     async fn forward(&self, leader: RawId, leader_access: &LeaderAccess) -> Vec<SubmitOutcome> {
         let count = self.payloads().count();
         let has_credentials = self.submissions.iter().any(|it| !it.credential.is_empty());
-        let shows_credentials = has_credentials
-            && leader_access.admission.forwards_credentials()
-            && other_voters(&leader_access.core.metrics().borrow_watched()).contains(&leader);
+        let shows_credentials =
+            has_credentials && other_voters(&leader_access.core.metrics().borrow_watched()).contains(&leader);
         let body = wire::encode_large(&self.message(shows_credentials), count, self.bytes());
         let mut leadership = leader_access.leadership.clone();
         let deposed = async {
@@ -162,7 +161,7 @@ fn read_outcomes(answer: &Bytes, count: usize, has_withheld: bool) -> Vec<Submit
         wire::WireOutcome::NotWritten => SubmitOutcome::NotWritten,
         wire::WireOutcome::Unknown => SubmitOutcome::Unknown,
         wire::WireOutcome::Declined(why) => match why.into() {
-            // This node has yet to learn of the leader's promotion, or of the new level.
+            // This node has yet to learn of the leader's promotion.
             Decline::Unauthorized if has_withheld => SubmitOutcome::NotWritten,
             why => SubmitOutcome::Declined(why),
         },

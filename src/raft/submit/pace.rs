@@ -8,7 +8,6 @@
 use std::future::{pending, ready};
 use std::time::Duration;
 
-use aegis_peers::PeerError;
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::FuturesUnordered;
@@ -95,11 +94,7 @@ async fn majority(leader_access: LeaderAccess, index: u64) {
             leader_access.peers.call(node_id(*member), APPLIED, request, MAJORITY_TIMEOUT)
         })
         .collect();
-    // A member with an older version refuses the query. It counts as a member that has applied the index, because it
-    // can never confirm this.
-    let caught_up = answers
-        .filter(|answer| ready(matches!(answer, Ok(_) | Err(PeerError::Refused { .. }))))
-        .take(members.len() / 2);
+    let caught_up = answers.filter(|answer| ready(answer.is_ok())).take(members.len() / 2);
     // After the timeout, the leader continues even without a majority.
     timeout(MAJORITY_TIMEOUT, caught_up.count()).await.ok();
 }

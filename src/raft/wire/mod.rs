@@ -51,8 +51,6 @@ const SMALL: usize = 64 << 10;
 pub(crate) const APPEND: PeerMethod = PeerMethod::call("/raft/append", Lane::Control, LARGE, SMALL);
 /// A stream of appends that begins with a proof of the leader's history. The answers arrive in the order of the requests.
 pub(crate) const CONTINUE: PeerMethod = PeerMethod::stream("/raft/continue", Lane::Control, LARGE, SMALL);
-/// A stream of appends without a proof, from or to an older version.
-pub(crate) const REPLICATE: PeerMethod = PeerMethod::stream("/raft/replicate", Lane::Control, LARGE, SMALL);
 /// A candidate asks for a vote.
 pub(crate) const VOTE: PeerMethod = PeerMethod::call("/raft/vote", Lane::Control, SMALL, SMALL);
 /// A node asks whether it would get a vote, before it starts an election.
@@ -65,22 +63,20 @@ pub(crate) const FORWARD: PeerMethod = PeerMethod::call("/raft/forward", Lane::C
 pub(crate) const BARRIER: PeerMethod = PeerMethod::call("/raft/barrier", Lane::Control, SMALL, SMALL);
 /// A leader waits until another node has applied an index. The answer is empty.
 pub(crate) const APPLIED: PeerMethod = PeerMethod::call("/raft/applied", Lane::Control, SMALL, SMALL);
-/// A node asks for another node's time. Older versions do not know this method.
+/// A node asks for another node's time.
 pub(crate) const CLOCK: PeerMethod = PeerMethod::call("/raft/clock", Lane::Control, SMALL, SMALL);
-/// A leader that nobody calls asks a voter whom it reaches. Older versions do not know this method.
+/// A leader that nobody calls asks a voter whom it reaches.
 pub(crate) const REACH: PeerMethod = PeerMethod::call("/raft/reach", Lane::Control, SMALL, SMALL);
-/// A node asks another member before it believes a leader. Older versions do not know this method.
+/// A node asks another member before it believes a leader.
 pub(crate) const INQUIRY: PeerMethod = PeerMethod::call("/raft/inquiry", Lane::Control, SMALL, SMALL);
-/// A node gives a member a milestone, or asks for it back. Older versions do not know this method.
+/// A node gives a member a milestone, or asks for it back.
 pub(crate) const MILESTONE: PeerMethod = PeerMethod::call("/raft/milestone", Lane::Control, SMALL, SMALL);
 /// A leader offers, sends and completes a snapshot.
 pub(crate) const SNAPSHOT: PeerMethod =
     PeerMethod::call("/raft/snapshot", Lane::Bulk, CHUNK_BYTES + OVERHEAD_BYTES, SMALL);
 
-pub const METHODS: [PeerMethod; 14] = [
-    APPEND, CONTINUE, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY, MILESTONE,
-    SNAPSHOT,
-];
+pub const METHODS: [PeerMethod; 13] =
+    [APPEND, CONTINUE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY, MILESTONE, SNAPSHOT];
 
 /// Returns all methods that a node serves to its peers.
 pub fn methods() -> Methods {

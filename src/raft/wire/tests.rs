@@ -63,7 +63,7 @@ fn the_encoding_of_submissions_and_reads_is_stable() {
     pinned!(Inquiry::V1(Question::IsVoter(4)), "000004");
     pinned!(Inquiry::V1(Question::HasEntry(PLACE)), "000103ac02");
     let end = HistoryEnd { leader: VOTER, index: 5, digest: None, anchor: None };
-    pinned!(Inquiry::Continues(end), "01030201050000");
+    pinned!(HistoryQuestion::V1(Some(end)), "0001030201050000");
     pinned!(InquiryAnswer::V1 { is_so: true }, "0001");
     pinned!(BarrierAnswer::V1 { index: Some(300) }, "0001ac02");
     pinned!(BarrierAnswer::V1 { index: None }, "0000");

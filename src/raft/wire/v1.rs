@@ -71,7 +71,7 @@ pub(crate) enum ElectionRequest {
         last: Option<WireLogId>,
         /// True if the current leader asked for this election, or if a majority found it down. The leader's lease then
         /// does not prevent other nodes from voting for the candidate. In a pre-vote, it asks whether the leader is
-        /// down; nodes before 0.4.0 ignore it there.
+        /// down.
         transfer: bool,
     },
 }
@@ -113,7 +113,7 @@ pub(crate) enum Forward<'a> {
         #[serde(borrow)]
         payloads: Vec<Blob<'a>>,
     },
-    /// Each command comes with its caller's credential, which may be empty. Known from level 8 on.
+    /// Each command comes with its caller's credential, which may be empty.
     V2 {
         #[serde(borrow)]
         commands: Vec<(Blob<'a>, Blob<'a>)>,
@@ -212,8 +212,6 @@ pub(crate) enum ReachAnswer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Inquiry {
     V1(Question),
-    /// Asks a leader whether its history continues this one.
-    Continues(HistoryEnd),
 }
 
 /// The end of a follower's history.

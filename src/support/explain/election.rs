@@ -55,7 +55,6 @@ impl ElectionOutcome {
     pub fn with_names(proposal: &Proposal, written: impl Fn(&str) -> String) -> Option<Self> {
         let (state, labels) = (&proposal.state, OptionLabels::of(proposal));
         let winners = Winners {
-            // Older nodes send only `winner`.
             elected: match &state.winner {
                 Some(winner) => vec![winner.clone()],
                 None => state.elected.clone(),

@@ -6,17 +6,15 @@ use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_answers::votes::{BodyDecision, MemberVotes};
 use aegis_language::{Text, t};
 use aegis_ledger::{
-    AgentId, Choice, EvidenceKind, Majority, Method, Outcome, Ppb, Ratio, Requirement, ShareBase, ShareComparison,
-    Status, Tie,
+    AgentId, Choice, EvidenceKind, Method, Outcome, Ppb, Requirement, ShareBase, ShareComparison, Status,
 };
 
 use crate::labels::OptionLabels;
 use crate::percent::TRUNCATION_PPB;
 pub use crate::percent::{percent, percent_beside};
-use crate::requirement::{passes_if, share_text, support_of_present};
-use crate::rules::{lacking_support, majority, majority_of_options, rules};
+use crate::requirement::{share_text, support_of_present};
+use crate::rules::{lacking_support, rules};
 use crate::secret::{ignored_delegations, repeated_round};
-use crate::standing::absent_text;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
 pub fn why_left_out(kind: &Extensible<EvidenceKind>) -> Text {
@@ -76,22 +74,7 @@ impl DecidingShares {
 
 /// Returns the requirement of a vote with two sides.
 fn requirement(results: &ProposalResults) -> Option<Requirement> {
-    if let Some(requirement) = &results.requirement {
-        return requirement.known();
-    }
-    // Older nodes name no requirement, and no rule for ties.
-    let threshold = results.lowest_threshold.unwrap_or(results.threshold).0;
-    let threshold = Ratio::new(threshold.0, Ppb::ONE.0).ok()?;
-    let of = match results.method.known()? {
-        method if method == Method::KOfN || results.full_result.is_some() || results.hidden => {
-            return None;
-        }
-        Method::Unanimous => ShareBase::Electors,
-        _ if majority(results.counting.as_ref()) == Some(Majority::Present) => ShareBase::Present,
-        _ if results.abstain_in_threshold => ShareBase::Votes,
-        _ => ShareBase::ForAndAgainst,
-    };
-    Some(Requirement::new(threshold, of, Tie::Reject))
+    results.requirement.as_ref()?.known()
 }
 
 /// Says how many of the counted votes are `for`, and how many are needed. Returns `None` if there are no such figures.
@@ -162,15 +145,7 @@ pub fn overruled(results: &ProposalResults) -> Option<Text> {
 
 /// Says by which rules a vote is decided.
 pub fn rules_of_results(results: &ProposalResults) -> Vec<Text> {
-    let counting = results.counting.as_ref();
-    match &results.rule {
-        Some(rule) => rules(rule, counting),
-        // Older nodes name no rule.
-        None => {
-            let needed = requirement(results).map(passes_if).or_else(|| majority_of_options(counting));
-            needed.into_iter().chain(absent_text(counting)).collect()
-        }
-    }
+    results.rule.iter().flat_map(|rule| rules(rule, results.counting.as_ref())).collect()
 }
 
 /// Like [`turnout`], and says whether the author chose the electors.

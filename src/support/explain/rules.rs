@@ -13,14 +13,7 @@ pub fn rules_of(proposal: &Proposal) -> Vec<Text> {
     let (state, counting) = (&proposal.state, proposal.state.counting.as_ref());
     match &state.rule {
         Some(rule) => rules(rule, counting),
-        // Older nodes name only the requirement of the present round.
-        None => state
-            .requirement
-            .iter()
-            .filter_map(|it| it.known())
-            .map(passes_if)
-            .chain(standing::rules(counting))
-            .collect(),
+        None => standing::rules(counting).into_iter().collect(),
     }
 }
 

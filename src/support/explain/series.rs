@@ -13,7 +13,7 @@ pub fn series_text(proposal: &Proposal) -> Option<Text> {
     describe(state.series.as_ref(), state.repeats.as_ref(), is_waiting)
 }
 
-/// The first vote has no position until it opens, and older nodes send no plan.
+/// The first vote has no position until it opens.
 fn describe(position: Option<&SeriesPosition>, plan: Option<&SeriesPlan>, is_waiting: bool) -> Option<Text> {
     let place = position.map(|position| position.place).or(plan.map(|_| 1))?;
     let times = plan.and_then(|plan| plan.times);

@@ -33,8 +33,8 @@ impl Deletions {
         let mut open = proposal(WORD, 20);
         open["space"] = json!(club);
         cluster.post(1, "/proposals", &open).is(201);
-        cluster.cli_ok(&format!("act erase-proposal {erased}"));
-        cluster.cli_ok("act set-ballot-retention default --days 7");
+        cluster.cli_ok(&format!("erasure erase-proposal {erased}"));
+        cluster.cli_ok("erasure set-ballot-retention default --days 7");
         Self::default()
     }
 

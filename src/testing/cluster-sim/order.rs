@@ -102,7 +102,7 @@ pub struct Load {
     /// Whether some of the votes are secret.
     pub secret_votes: bool,
     /// The id of a space in which members delegate, and leave while votes are open.
-    pub club: Option<String>,
+    pub club: String,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
     /// The endpoint of the node that lies during the whole run.

@@ -7,9 +7,6 @@ use crate::cluster::Slowness;
 use crate::faults::Fault;
 use crate::lies::Lie;
 
-/// The released levels before the newest one.
-const OLDER_LEVELS: [u32; 6] = [1, 2, 5, 6, 7, 8];
-
 #[derive(Clone, Debug)]
 pub struct Plan {
     pub seed: u64,
@@ -60,8 +57,8 @@ impl Plan {
         let has_committee = random.chance(700);
         let witnesses = u64::from(has_committee && voters == 3);
         let newest = Level::LATEST.number();
-        let level = if random.chance(200) { *random.pick(&OLDER_LEVELS).unwrap() } else { newest };
-        let may_lie = has_committee && voters + witnesses >= 4 && level == newest;
+        let level = if random.chance(200) { Level::OLDEST_SERVED.number() } else { newest };
+        let may_lie = has_committee && voters + witnesses >= 4;
         let lies = if random.chance(400) && may_lie { some_of(&Lie::ALL, random) } else { Vec::new() };
         let mut faults = some_of(&Fault::ALL, random);
         // With fewer voters, no majority can outvote a wrong clock.
@@ -74,7 +71,7 @@ impl Plan {
             level,
             rises: level < newest && random.chance(500),
             kept_entries: *random.pick(&[5, 5, 20, 50, 10_000]).unwrap(),
-            secret_votes: random.chance(250) && has_committee && level == newest,
+            secret_votes: random.chance(250) && has_committee,
             faults,
             pause_ms_max: *random.pick(&[2_000, 5_000, 5_000, 12_000]).unwrap(),
             suspect: random.between(1, voters + witnesses),
@@ -83,7 +80,7 @@ impl Plan {
             rotated: Some(random.between(1, voters + witnesses)).filter(|_| random.chance(400) && may_lie),
             replaced: None,
             founds: false,
-            deletes: random.chance(400) && level == newest,
+            deletes: random.chance(400),
             restores: false,
             sets_back: false,
             has_lulls: random.chance(600),
@@ -97,7 +94,7 @@ impl Plan {
             plan.replaced = (random.chance(350) && voters >= 3).then_some(plan.suspect);
             plan.restores = random.chance(400) && plan.replaced.is_none();
             let is_only_work = plan.replaced.is_none() && !plan.restores && !plan.deletes;
-            plan.founds = random.chance(600) && is_only_work && has_committee && level > 1;
+            plan.founds = random.chance(600) && is_only_work && has_committee;
         }
         if random.chance(300) {
             plan.slowness = random.pick(&Slowness::ALL).copied();
@@ -105,7 +102,7 @@ impl Plan {
             plan.inspects_disks = false;
         }
         let has_other_work = !plan.lies.is_empty() || plan.rotated.is_some() || plan.replaced.is_some() || plan.founds;
-        plan.sets_back = voters == 3 && plan.suspect <= voters && level == newest && !has_other_work;
+        plan.sets_back = voters == 3 && plan.suspect <= voters && !has_other_work;
         // Only calm runs test that every ballot counts.
         if random.chance(120) && has_committee {
             let (faults, lies) = (Vec::new(), Vec::new());

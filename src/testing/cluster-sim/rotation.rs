@@ -28,7 +28,7 @@ pub struct Rotation {
 impl Rotation {
     /// Proposes the new key. The cluster must be calm.
     pub fn propose(cluster: &mut Cluster, node: u64) -> Self {
-        cluster.cli_ok("act allow-signers");
+        cluster.cli_ok("signer allow");
         let subject = certified_subject(cluster, 1);
         let asked = cluster.cli_json(&format!("committee rotate-key node-{node} --out {KEY_FILE}"));
         let is_ahead = cluster.world.random.chance(500);
@@ -136,5 +136,5 @@ fn certified_subject(cluster: &mut Cluster, via: u64) -> String {
 }
 
 fn request_signature(cluster: &mut Cluster, subject: &str) {
-    cluster.spawn_cli(&format!("act request-signature {subject} decisions"));
+    cluster.spawn_cli(&format!("signer request-signature {subject} decisions"));
 }

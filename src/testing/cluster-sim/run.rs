@@ -33,7 +33,7 @@ struct Ongoing {
 pub struct Run {
     pub cluster: Cluster,
     plan: Plan,
-    club: Option<String>,
+    club: String,
     rotation: Option<Rotation>,
     replacement: Option<Replacement>,
     appointment: Option<Appointment>,
@@ -63,12 +63,11 @@ impl Run {
         cluster.start_all();
         cluster.attest(AGENTS);
         if plan.secret_votes {
-            cluster.cli_ok("act allow-secret-votes");
+            cluster.cli_ok("policy allow-secret-votes");
         }
-        let club = (plan.level == aegis_ledger::Level::LATEST.number()).then(|| cluster.found_club());
+        let club = cluster.found_club();
         let rotation = plan.rotated.map(|node| Rotation::propose(&mut cluster, node));
-        let deletions = club.as_deref().filter(|_| plan.deletes);
-        let deletions = deletions.map(|club| Deletions::order(&mut cluster, club));
+        let deletions = plan.deletes.then(|| Deletions::order(&mut cluster, &club));
         let replacement = plan.replaced.map(|node| Replacement::prepare(&mut cluster, node));
         if plan.lies.contains(&Lie::SetBack) {
             cluster.copy_folder(plan.suspect);

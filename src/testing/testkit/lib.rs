@@ -8,7 +8,6 @@ pub mod files;
 mod genesis;
 pub mod house;
 mod keys;
-mod level;
 mod made_log;
 mod orders;
 mod recorder;
@@ -25,7 +24,6 @@ mod world;
 
 pub use genesis::{genesis_document, genesis_with};
 pub use keys::{ADMINISTRATOR, REGISTRAR, VALIDATOR, agent, id, jwk, secret, seed, validator};
-pub use level::{level_under_test, raising};
 pub use made_log::MadeLog;
 pub use orders::{inviting, spending, using, using_with_weight};
 pub use recorder::{EncodedLog, RecordedLog, folder_of_recorded_logs};
@@ -34,4 +32,4 @@ pub use statements::{
     attest, certificate, committee_of, registration_claims, sign_command, sign_vote, signed, unattested,
 };
 pub use tables::{BatchTables, CountedTables, Tables};
-pub use world::{Log, START_MS, World, accept_all_signatures};
+pub use world::{Log, START_MS, World, accept_all_signatures, raising};

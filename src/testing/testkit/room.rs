@@ -99,7 +99,7 @@ pub struct Room {
 impl Room {
     /// Plans a meeting in a cluster with a committee.
     pub fn planned(members: u32, rules: &Value) -> Self {
-        Self::planned_in(World::with_committee_at(Level::LATEST, 4).and_agents(members), members, rules)
+        Self::planned_in(World::with_committee(4).and_agents(members), members, rules)
     }
 
     pub fn planned_in(mut world: World, members: u32, rules: &Value) -> Self {

@@ -124,7 +124,7 @@ pub struct Scene {
 impl Scene {
     pub fn new(place: SpaceNo) -> Self {
         let mut scene = Self {
-            world: World::at(Level::LATEST),
+            world: World::new(),
             place,
             ids: BTreeMap::new(),
             proposal: ProposalNo(1),

@@ -9,7 +9,6 @@ use aegis_ledger::*;
 
 use crate::genesis::genesis_with;
 use crate::keys::*;
-use crate::level::{level_under_test, raising};
 use crate::recorder::Recorder;
 use crate::statements::*;
 use crate::tables::{CountedTables, Tables};
@@ -51,7 +50,7 @@ impl World {
 
     /// Creates a cluster with a committee of this size.
     pub fn with_committee(seats: u32) -> Self {
-        Self::with_committee_at(level_under_test(), seats)
+        Self::with_committee_at(Level::LATEST, seats)
     }
 
     /// Creates a cluster for the test of a rule that only some levels have.
@@ -60,7 +59,7 @@ impl World {
     }
 
     pub fn with_committee_at(level: Level, seats: u32) -> Self {
-        Self::empty(genesis_with(seats)).at_least(level)
+        Self::empty(genesis_with(seats)).raised_to(level)
     }
 
     /// Creates a cluster without a log entry, which is at level 1.
@@ -90,7 +89,7 @@ impl World {
     }
 
     /// Raises the cluster to this level, unless it has a higher one.
-    pub fn at_least(mut self, level: Level) -> Self {
+    pub fn raised_to(mut self, level: Level) -> Self {
         self.apply(raising(level)).outcome.unwrap();
         self
     }
@@ -418,4 +417,9 @@ pub fn accept_all_signatures() -> Signatures {
         fn remember(&self, _: Fingerprint) {}
     }
     Signatures::of(Arc::new(TrustedSignatures))
+}
+
+/// The entry that raises a cluster to this level. It changes nothing in a cluster with a higher level.
+pub fn raising(to: Level) -> Entry {
+    Entry { principal: Principal::System, request: None, command: Command::RaiseLevel { to } }
 }

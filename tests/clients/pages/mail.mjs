@@ -107,7 +107,7 @@ assert(await mei.getByText('Your address is confirmed').isHidden());
 // Opening the link changes nothing, and the address can return after it has unsubscribed.
 await mailApp.goto(asasResult.links[1]);
 await examine(mailApp, 'mail-unsubscribe');
-await aegis('act', 'erase-texts', asasId);
+await aegis('erasure', 'erase-texts', asasId);
 await mailTo(asasAddress, /your address will be erased/);
 await press(mailApp, 'Unsubscribe');
 await sees(mailApp, 'You are unsubscribed');

@@ -9,8 +9,8 @@ import { addAgent, addMember, aegis, createSpace, mailTo, site } from './site.mj
 // The rules for meetings would otherwise take effect only after four days.
 const policy = JSON.parse(await aegis('policy', 'show', 'significant', '--output', 'json'));
 writeFileSync('policy.json', JSON.stringify({ ...policy, version: 2, appeal_window_s: 0, implementation_delay_s: 0 }));
-await aegis('act', 'install-policy', 'policy.json');
-await aegis('act', 'allow-secret-votes');
+await aegis('policy', 'install', 'policy.json');
+await aegis('policy', 'allow-secret-votes');
 
 const [PHONE, WALL] = [{ width: 390, height: 844 }, { width: 1280, height: 720 }];
 const space = await createSpace();
@@ -81,7 +81,7 @@ await press(chair, 'Plan it');
 await chair.waitForURL(/\/meetings\/[0-9a-f]{64}$/);
 const address = chair.url();
 const meeting = address.split('/').pop();
-const act = (n, name, ...words) => member(n).run('act', name, meeting, ...words);
+const act = (n, name, ...words) => member(n).run('meeting', name, meeting, ...words);
 const lastVote = async () => (await (await chair.request.get(`${site}/read/meetings/${meeting}`)).json()).vote;
 
 async function add(title, fill) {

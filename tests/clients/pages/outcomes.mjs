@@ -13,7 +13,7 @@ const textOf = async (selector) => (await page.locator(selector).innerText()).re
 
 const standard = JSON.parse(await aegis('policy', 'show', 'standard', '--output', 'json'));
 writeFileSync(`${space}.json`, JSON.stringify({ ...standard, name: space, version: 1, appeal_window_s: 0, implementation_delay_s: 0 }));
-await aegis('act', 'install-policy', `${space}.json`);
+await aegis('policy', 'install', `${space}.json`);
 await aegis('space', 'policy', space, 'standard', space);
 
 await page.goto(`${site}/propose`);

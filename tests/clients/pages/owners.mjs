@@ -137,7 +137,7 @@ await refused(about(owner, 'replace-key', owner), /only the operator/);
 await refused(about(neighbour, 'replace-key', ann), { status: 404 });
 const stolen = (await about(owner, 'replace-key', ann)).link;
 await refused(join(atSecond(stolen)), /two days/);
-await aegis('act', 'revoke-invitation', ann.agent, '--agent', ann.agent, '--key', ann.file);
+await aegis('registrar', 'revoke-invitation', ann.agent, '--agent', ann.agent, '--key', ann.file);
 await refused(join(stolen), /was revoked/);
 await refused(about(owner, 'replace-key', ann), /has refused/);
 assert.deepEqual((await shown(ann)).more_kids, []);

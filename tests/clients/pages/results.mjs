@@ -17,7 +17,7 @@ const textOf = async (selector) => (await page.locator(selector).filter({ hasNot
 const heading = (name) => page.getByRole('heading', { name, exact: true });
 
 // An open vote lists the votes as they come in, and keeps what Ann is typing.
-await eve.run('act', 'delegate', dara.id);
+await eve.run('delegation', 'create', dara.id);
 const roof = await propose('A new roof', '--description', 'The old one leaks.', '--content', '{"sum": 100.0}', '--open');
 await page.goto(`${site}/${roof}`);
 await page.getByText('Proposed by 李小本').waitFor();

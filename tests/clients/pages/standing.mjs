@@ -12,7 +12,7 @@ const textOf = async (selector) => (await page.locator(selector).innerText()).re
 const [AMOUNT, HOLD] = ['Amount (spending)', 'Approve it early once it has been passing for'];
 
 await aegis('space', 'role', ben.id, 'owner', '--space', space);
-await ben.run('act', 'set-tiers', 'spending', 'content.amount', '--over', '1000=significant+1/2', '--window', '30d');
+await ben.run('policy', 'set-tiers', 'spending', 'content.amount', '--over', '1000=significant+1/2', '--window', '30d');
 
 await page.goto(`${site}/propose`);
 await field('Title').fill('New roof');

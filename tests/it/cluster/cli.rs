@@ -64,7 +64,7 @@ async fn an_agent_is_registered_listed_shown_and_removed() {
     assert_eq!(code, Some(3), "{said}");
 
     // With her own token, Alice may do what an agent may do, and nothing else.
-    cluster.cli_ok(&["agent", "token", "alice", "--out", &token]);
+    cluster.cli_ok(&["token", "create", "--agent", "alice", "--out", &token]);
     let mode = std::os::unix::fs::PermissionsExt::mode(&std::fs::metadata(&token).unwrap().permissions());
     assert_eq!(mode & 0o777, 0o600);
     let hers = ["--token-file", &token];
@@ -268,7 +268,7 @@ fn failed_commands_have_distinct_exit_codes() {
         (&["--endpoint", "nowhere", "status"], 2),
         (&nobody, 4),
         (&["audit", "verify", "--file", "/nonexistent"], 1),
-        (&["config", "check", "/dev/null"], 5),
+        (&["cluster", "config", "check", "/dev/null"], 5),
         (&["snapshot", "status", "/dev/null"], 5),
         (&["--version"], 0),
     ] {

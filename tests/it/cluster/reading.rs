@@ -7,17 +7,12 @@ use aegis_testkit::secret;
 use serde_json::Value;
 
 use crate::support::ballot::BallotTerms;
-use crate::support::cluster::{Cluster, aegis, eventually};
+use crate::support::cluster::{Cluster, aegis};
 use crate::support::files::write_secret;
 
 /// Starts a cluster with three agents, whose keys are in files.
 async fn with_voters() -> Cluster {
     let cluster = Cluster::start(1).await;
-    eventually("the cluster has the newest level", async || {
-        let status = cluster.status(1).await?;
-        (status["level"]["number"] == aegis_ledger::Level::OFFERED.number()).then_some(())
-    })
-    .await;
     cluster.register(1, 3).await;
     for n in 1..=3 {
         write_secret(Path::new(&key(&cluster, n)), &secret(n).to_pem());
@@ -106,10 +101,10 @@ async fn delegations_can_be_listed_and_revoked() {
     let key = key(&cluster, 1);
     let act = |words: &[&str]| {
         let by = ["--agent", "a1", "--key", &key];
-        cluster.cli_ok(&[&["act"][..], &by, words].concat())
+        cluster.cli_ok(&[&["delegation"][..], words, &by].concat())
     };
-    act(&["delegate", "a2"]);
-    let listed = cluster.cli_ok(&["act", "delegations", "--from", "a1"]);
+    act(&["create", "a2"]);
+    let listed = cluster.cli_ok(&["delegation", "list", "--from", "a1"]);
     let row = listed.lines().nth(1).unwrap();
     assert!(row.starts_with("a1    all    a2  20"), "{listed}");
     let revoked = act(&["revoke"]);
@@ -156,7 +151,7 @@ async fn in_a_space_the_ids_of_its_agents_are_short() {
     let shown = in_board(&["agent", "show", "bea"]);
     assert!(shown.contains(".bea"), "{shown}");
     assert_eq!(in_board(&["space", "role", "bea", "manager"]), "bea now has the role manager.\n");
-    in_board(&["token", "issue", "--agent", "bea", "--out", token.to_str().unwrap()]);
+    in_board(&["token", "create", "--agent", "bea", "--out", token.to_str().unwrap()]);
     assert!(in_board(&["token", "list"]).contains(".bea"));
     in_board(&["propose", "--title", "Oak", "--agent", "bea", "--key", &key]);
     for command in [["proposals", "list"], ["search", "oak"]] {

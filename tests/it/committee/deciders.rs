@@ -27,7 +27,7 @@ async fn later_members_of_the_default_space_do_not_become_deciders() {
         four.ok(&["status"])
             .contains("that were members of the space default before there were other spaces (at least 2 must vote)")
     );
-    four.ok(&["act", "name-deciders", "a,b"]);
+    four.ok(&["cluster", "name-deciders", "a,b"]);
     assert!(four.ok(&["status"]).contains("deciders   a, b (at least 2 must vote)"));
     let output = four.ok(&change);
     let proposal = output.split_whitespace().find(|word| word.starts_with("prop_")).unwrap();
@@ -45,11 +45,11 @@ async fn later_members_of_the_default_space_do_not_become_deciders() {
         assert!(voted.status.success(), "{voted:?}");
     }
     // Another list of deciders is proposed, and the current deciders refuse it.
-    four.ok(&["act", "name-deciders", "c"]);
+    four.ok(&["cluster", "name-deciders", "c"]);
     assert!(four.ok(&["status"]).contains("DECIDERS   from "));
     for agent in ["a", "b"] {
         let by = as_agent(&four, agent);
-        let words: Vec<_> = ["act", "refuse-deciders"].into_iter().chain(by.iter().map(String::as_str)).collect();
+        let words: Vec<_> = ["cluster", "refuse-deciders"].into_iter().chain(by.iter().map(String::as_str)).collect();
         four.ok(&words);
     }
     assert!(!four.ok(&["status"]).contains("DECIDERS"));

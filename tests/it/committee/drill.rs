@@ -126,7 +126,7 @@ async fn twenty_agents_decide_and_all_misbehaviour_leads_to_evidence() {
     let file = cluster.data().join("standard.json");
     std::fs::write(&file, policy.to_string()).unwrap();
     let file = file.to_str().unwrap();
-    cluster.cli_ok(&["act", "install-policy", file, "--category", "standard"]);
+    cluster.cli_ok(&["policy", "install", file, "--category", "standard"]);
     let room = DrillCluster { cluster };
 
     for number in 0..EARLIER {

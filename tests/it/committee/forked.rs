@@ -31,6 +31,8 @@ use crate::support::doctor::finding;
 /// The name of an agent, and the name that the deceived nodes see instead.
 const NAME: &[u8; 7] = b"Agent 3";
 const LIE: &[u8; 7] = b"Agent X";
+/// The proof with which a leader claims to continue any history. An honest one would admit that it has other entries.
+const CONTINUES: Bytes = Bytes::from_static(&[0, 1, 0]);
 
 /// A proxy between a node and its peers. To the peers, it acts as the node; to the node, it acts as
 /// the peer that calls.
@@ -42,9 +44,6 @@ struct Liar {
 
 impl PeerService for Liar {
     fn call(&self, from: Peer, method: PeerMethod, body: Bytes) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
-        if let Some(refusal) = as_old_version(method) {
-            return future::err(refusal).boxed();
-        }
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
         async move {
             let answer = caller.call(node, method, body, PATIENCE).await;
@@ -60,24 +59,18 @@ impl PeerService for Liar {
         method: PeerMethod,
         input: FrameStream,
     ) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {
-        if let Some(refusal) = as_old_version(method) {
-            return future::err(refusal).boxed();
-        }
         let (node, caller) = (self.node, self.callers[&from.node_id].clone());
         let change = if self.deceives { forge } else { std::convert::identity };
         let output = input.scan((), move |(), message| future::ready(message.ok().map(change)));
+        let has_proof = method.path() == "/raft/continue";
+        let output =
+            output.enumerate().map(move |(at, message)| if has_proof && at == 1 { CONTINUES } else { message });
         async move {
             let answers = caller.stream(node, method, output, PATIENCE).await;
             answers.map_err(refusal)
         }
         .boxed()
     }
-}
-
-/// An honest leader would admit that it has other entries.
-fn as_old_version(method: PeerMethod) -> Option<PeerRefusal> {
-    let compares = ["/raft/inquiry", "/raft/continue"].contains(&method.path());
-    compares.then(|| PeerRefusal::new(aegis_peers::RefusalCode::UnknownMethod, method.path()))
 }
 
 fn forge(message: Bytes) -> Bytes {

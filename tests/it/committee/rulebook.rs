@@ -36,7 +36,7 @@ async fn an_election_is_imported_counted_and_certified() {
     let file = cluster.data().join("lunch.soi");
     std::fs::write(&file, ELECTION).unwrap();
     let key = cluster.data().join("operator/registrar.pem");
-    let args = ["import", "preflib", file.to_str().unwrap(), "--registrar-key", key.to_str().unwrap()];
+    let args = ["election", "import", file.to_str().unwrap(), "--registrar-key", key.to_str().unwrap()];
     let private = cluster.cli(&[&args[..], &["--space", "board"]].concat());
     let output = String::from_utf8_lossy(&private.stderr);
     assert!(output.contains("only into the space `default`"), "{output}");

@@ -39,7 +39,7 @@ async fn a_certificate_is_valid_only_while_it_is_unchanged() {
     })
     .await;
     assert!(output.contains("3 for, 0 against, 0 abstain make it approved"), "{output}");
-    four.ok(&["checkpoint", "--verify", "--genesis", &genesis]);
+    four.ok(&["audit", "checkpoint", "--verify", "--genesis", &genesis]);
     four.ok(&["audit", "proof", "0"]);
     four.ok(&["audit", "consistency", "1"]);
 
@@ -108,7 +108,7 @@ async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
 
     // Verifying a checkpoint of the new committee needs that certificate, too. Without it, the
     // command only says what is missing.
-    let words = ["checkpoint", "--verify", "--genesis", &genesis];
+    let words = ["audit", "checkpoint", "--verify", "--genesis", &genesis];
     let all = [&words[..], &["--committee-certificates", &change]].concat();
     eventually("the new committee has signed a checkpoint", async || four.run(&all).status.success().then_some(()))
         .await;

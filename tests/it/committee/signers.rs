@@ -201,8 +201,7 @@ fn a_node_that_does_not_show_the_terms_gets_no_signature() {
     for (name, mut voter) in voters(&node.endpoint, &key(folder.path())) {
         let output = voter.output().unwrap();
         assert!(!output.status.success(), "{name}");
-        let expected = if name == "aegis vote" { "older version" } else { "not here" };
-        assert!(output_text(&output).contains(expected), "{name}: {}", output_text(&output));
+        assert!(output_text(&output).contains("not here"), "{name}: {}", output_text(&output));
     }
     assert_eq!(node.votes(), [Value::Null; 0]);
 }

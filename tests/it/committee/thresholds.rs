@@ -88,9 +88,9 @@ fn clients_keep_thresholds_and_rules() {
     let dev = Dev::start();
     for line in [
         "space group ops demo-2 demo-3",
-        "act set-approval-rule pay ops 1",
-        "act set-tiers payments content.action.amount --rule pay --over 500=2",
-        "act set-tiers spending content.amount --over 1000=critical+1/3",
+        "approval set-rule pay ops 1",
+        "policy set-tiers payments content.action.amount --rule pay --over 500=2",
+        "policy set-tiers spending content.amount --over 1000=critical+1/3",
     ] {
         dev.aegis(&line.split(' ').collect::<Vec<_>>());
     }

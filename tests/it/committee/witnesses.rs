@@ -239,8 +239,8 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     let witnessed = policy_of_the_manual(&four);
     assert_eq!(witnessed.accept(&note).unwrap_err(), "1 of 2 have cosigned");
     let silent = serve(|_| Some(("200 OK", "", String::new())));
-    assert_fails(&four.run(&["checkpoint", "--witness", &silent]), 1, "sent no cosignature");
-    let cosign = |four: &Four| four.ok(&["checkpoint", "--witness", &url]);
+    assert_fails(&four.run(&["audit", "checkpoint", "--witness", &silent]), 1, "sent no cosignature");
+    let cosign = |four: &Four| four.ok(&["audit", "checkpoint", "--witness", &url]);
     let known = witnessed.accept(&cosign(&four)).unwrap();
     let (_, lost) = four.decide("Second");
     checkpoint(&four, &first, known.size()).await;
@@ -259,7 +259,7 @@ async fn independent_tools_accept_checkpoints_even_after_a_restore() {
     let (note, after) = checkpoint(&four, &second, 0).await;
     assert_ne!(after.origin(), log);
     assert!(first.accept(&note).is_err());
-    let refused = four.run(&["checkpoint", "--witness", &url]);
+    let refused = four.run(&["audit", "checkpoint", "--witness", &url]);
     let stderr = String::from_utf8_lossy(&refused.stderr).into_owned();
     assert_eq!(refused.status.code(), Some(1), "{stderr}");
     assert!(stderr.contains("404 Not Found") && stderr.contains("aegis committee keys"), "{stderr}");

@@ -55,12 +55,12 @@ fn check_summaries(four: &Four) {
     let model = ["--url", &url, "--model", "liar"];
 
     let hidden = vote_with_reasons(four, &["--hide-results"]);
-    let shown = four.ok(&[&["advice", &hidden], &model[..]].concat());
+    let shown = four.ok(&[&["proposal", "advice", &hidden], &model[..]].concat());
     assert!(has_line(&shown, "reasons The reasons are not"), "{shown}");
     assert!(!asked.lock().unwrap().contains(FOR));
 
     let proposal = vote_with_reasons(four, &[]);
-    let shown = four.ok(&[&["advice", &proposal], &model[..]].concat());
+    let shown = four.ok(&[&["proposal", "advice", &proposal], &model[..]].concat());
     for expected in [
         &format!(r#"similar {hidden} "New roof": not decided yet"#),
         "turnout 2 of 3 have voted",
@@ -70,7 +70,7 @@ fn check_summaries(four: &Four) {
     ] {
         assert!(has_line(&shown, expected), "{expected}: {shown}");
     }
-    let json = four.ok(&[&["-o", "json", "advice", &proposal], &model[..]].concat());
+    let json = four.ok(&[&["-o", "json", "proposal", "advice", &proposal], &model[..]].concat());
     for text in [&shown, &json] {
         assert!(!text.contains("LIE"), "{text}");
         assert_eq!(text.matches("The roof leaks").count(), 1, "{text}");
@@ -79,7 +79,7 @@ fn check_summaries(four: &Four) {
     assert_eq!(json["summary"]["for"]["points"]["dropped"], 4, "{json}");
 
     let babbler = serve(|_| completion("LIE: a says \"\u{1b}[2J\""));
-    let output = four.run(&["advice", &proposal, "--url", &babbler, "--model", "m"]);
+    let output = four.run(&["proposal", "advice", &proposal, "--url", &babbler, "--model", "m"]);
     let [facts, error] = [output.stdout, output.stderr].map(|it| String::from_utf8(it).unwrap());
     assert_eq!(output.status.code(), Some(1), "{error}");
     assert!(has_line(&facts, "turnout 2 of 3 have voted"), "{facts}");
@@ -91,7 +91,7 @@ fn check_summaries(four: &Four) {
         2.. => Some(("400 Bad Request", "", "the context is full".to_owned())),
         _ => liar(question),
     });
-    let shown = four.ok(&["advice", &proposal, "--url", &small_context, "--model", "m"]);
+    let shown = four.ok(&["proposal", "advice", &proposal, "--url", &small_context, "--model", "m"]);
     assert!(shown.contains("a sample: 1 of 2 reasons"), "{shown}");
 }
 

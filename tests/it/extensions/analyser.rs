@@ -153,8 +153,19 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
     write_secret(&key, &secret(4).to_pem());
     let key = key.to_str().unwrap();
     let run = |endpoint: &ModelEndpoint| {
-        let output =
-            cluster.cli(&["analyser", "--once", "--url", &endpoint.url, "--model", "m", "--agent", "a4", "--key", key]);
+        let output = cluster.cli(&[
+            "analysis",
+            "reasons",
+            "--once",
+            "--url",
+            &endpoint.url,
+            "--model",
+            "m",
+            "--agent",
+            "a4",
+            "--key",
+            key,
+        ]);
         let text = |bytes| String::from_utf8(bytes).unwrap();
         (output.status.code(), text(output.stdout), text(output.stderr))
     };

@@ -15,7 +15,7 @@ async fn with_a_rule() -> Four {
     let four = Four::start().await;
     four.ok(&["space", "group", "ops", "b", "c"]);
     four.ok(&["space", "group", "leads", "b"]);
-    let rule = ["act", "set-approval-rule", "production", "ops", "2"];
+    let rule = ["approval", "set-rule", "production", "ops", "2"];
     four.ok(&[&rule[..], &["--overriders", "leads"]].concat());
     script(&four, "#!/bin/sh\necho \"$1\" >>ran\n");
     four
@@ -162,7 +162,7 @@ async fn a_receipt_names_its_rule_and_a_space_can_require_one() {
         assert!(text.contains("follows the rule production, version 1, not"), "{text}");
     }
 
-    four.ok(&["act", "require-approval-rules"]);
+    four.ok(&["approval", "require-rules"]);
     let rules = four.ok(&["approvals", "rules"]);
     assert!(has_line(&rules, "production 1 2 of ops no leads yes"), "{rules}");
     for (expected, (code, text)) in [(1, ended(&mut gate(&four, "a", &own_choice))), (122, resume(&four, "free"))] {

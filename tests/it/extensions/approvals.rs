@@ -383,7 +383,7 @@ async fn removing_an_agent_lists_the_affected_approvals() {
     let registrar = four.path("c/operator/registrar.pem");
     let by = ["--registrar-key", &registrar];
     let open = format!("{} (Deploy 4f2a): it has approved", gate.id);
-    for words in [vec!["agent", "end-key", "b", kid], vec!["agent", "remove", "b"]] {
+    for words in [vec!["agent", "revoke-key", "b", kid], vec!["agent", "remove", "b"]] {
         let (is_done, said) = typed(&four, &[&words[..], &by].concat(), "n\n");
         assert!(!is_done && said.contains(&open), "{words:?}: {said}");
     }

@@ -98,12 +98,8 @@ impl Club {
         };
         let accepted = verify(&[&file]);
         assert!(accepted.status.success(), "{accepted:?}");
-        let text = String::from_utf8(accepted.stdout).unwrap();
-        let has_winner = rows.iter().any(|row| row.starts_with("winner"));
-        assert_eq!(text.contains("\n  winner ") || text.contains("\n  ahead "), has_winner, "{text}");
-        let has_settings = !four.ask(&["-o", "json", "results", id]).unwrap()["counting"].is_null();
         let recounted = verify(&["--bundle", &bundle]);
-        assert_eq!(recounted.status.success(), !has_settings, "{recounted:?}");
+        assert!(recounted.status.success(), "{recounted:?}");
     }
 }
 
@@ -180,7 +176,7 @@ async fn a_club_elects_its_board() {
     club.verify(&chair, &["winner adam", tie]);
 
     // An erasure removes the labels, and leaves the result.
-    club.four.ok(&["act", "erase-proposal", &board]);
+    club.four.ok(&["erasure", "erase-proposal", &board]);
     clock.set("+8d");
     let erased = eventually("the labels are erased", async || {
         let results = String::from_utf8(club.four.run(&["results", &board]).stdout).unwrap();

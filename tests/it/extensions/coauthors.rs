@@ -80,7 +80,7 @@ fn assert_has(text: &str, parts: &[&str]) {
 }
 
 fn write_together(ada: &Coauthor, ben: &Coauthor) -> String {
-    let id = &ada.ok(&["draft", "new", "--title", "Benches", "--text", "Buy two benches."]);
+    let id = &ada.ok(&["draft", "create", "--title", "Benches", "--text", "Buy two benches."]);
     assert_has(&ben.refused(&["draft", "edit", id]), &["aegis draft suggest"]);
     let suggestion = ben.ok(&["draft", "suggest", id, "--old", "two", "--new", "three"]);
     ben.ok(&["draft", "comment", id, "Oak?\x1b[2J", "--on", "benches"]);
@@ -132,10 +132,10 @@ fn submit_and_ask(ada: &Coauthor, ben: &Coauthor, id: &str) {
     let origin = json!({"editors": [ada.id, ben.id], "id": id}).to_string();
     assert_has(&read, &[&origin, r#"["Oak","Pine"]"#, "1500"]);
 
-    let question = ben.ok(&["comment", proposal, "Who oils them?"]);
-    ada.ok(&["comment", proposal, "I do.", "--reply-to", &question]);
-    ben.ok(&["comment", proposal, "--delete", &question]);
-    let thread = ben.ok(&["comment", proposal]);
+    let question = ben.ok(&["proposal", "comment", proposal, "Who oils them?"]);
+    ada.ok(&["proposal", "comment", proposal, "I do.", "--reply-to", &question]);
+    ben.ok(&["proposal", "comment", proposal, "--delete", &question]);
+    let thread = ben.ok(&["proposal", "comment", proposal]);
     assert_has(&thread, &["not signed", "I do.", &ben.id]);
     assert!(!thread.contains("oils"), "{thread}");
 }
@@ -144,27 +144,27 @@ fn share_state(ada: &Coauthor, ben: &Coauthor) {
     ada.ok(&["shared", "add", "requests", "1", "--type", "g-counter"]);
     assert_eq!(ben.ok(&["shared", "add", "requests", "2"]), "3");
     assert_has(&ben.refused(&["shared", "add", "requests", "-1"]), &["pn_counter"]);
-    ada.ok(&["shared", "new", "online", "--type", "or_set"]);
+    ada.ok(&["shared", "create", "online", "--type", "or_set"]);
     ada.ok(&["shared", "add", "online", "7"]);
     assert_eq!(ben.ok(&["shared", "add", "online", "ben"]), "7\nben");
     assert_eq!(ben.ok(&["shared", "remove", "online", "7"]), "ben");
     ada.ok(&["shared", "set", "limits", r#"{"batch": 20}"#]);
-    assert_eq!(ben.ok(&["shared", "get", "limits"]), r#"{"batch":20}"#);
+    assert_eq!(ben.ok(&["shared", "show", "limits"]), r#"{"batch":20}"#);
     ada.ok(&["shared", "delete", "limits"]);
     assert_eq!(ben.ok(&["shared", "list"]).lines().count(), 3);
 }
 
 fn submit_with_a_token(ben: &Coauthor) {
     let token = format!("{}/ben.token", ben.dev.text("dir"));
-    ben.dev.aegis(&["agent", "token", &ben.id, "--out", &token]);
+    ben.dev.aegis(&["token", "create", "--agent", &ben.id, "--out", &token]);
     let run = |words: &[&str]| {
         let mut command = ben.command(words);
         command.env_remove("AEGIS_AGENT").env_remove("AEGIS_KEY_FILE");
         output_of(command.args(["--token-file", &token, "--space", "board"]))
     };
-    let id = run(&["draft", "new", "--title", "Hedges", "--editor", "ada"]);
+    let id = run(&["draft", "create", "--title", "Hedges", "--editor", "ada"]);
     let receipt = run(&["draft", "submit", id.trim(), "--open", "--hide-results", "--yes"]);
-    let thread = run(&["comment", receipt.split(' ').next().unwrap()]);
+    let thread = run(&["proposal", "comment", receipt.split(' ').next().unwrap()]);
     assert_has(&thread, &["Nobody can comment during a hidden or secret vote."]);
 }
 

@@ -63,7 +63,7 @@ fn a_request_with_a_token_is_not_signed_by_its_requester(four: &Four) {
     let document = r#"{"title":"Pay","description":"","type":"approval","electorate":["b"],"quorum":1,"open":true,
         "content":{"requester":"a","action":{"wei":25000000000000000001},"run_sha256":"RUN"}}"#;
     fs::write(four.path("request.json"), document.replace("RUN", &"0".repeat(64))).unwrap();
-    printed(aegis(four, "agent token a --out a.token"));
+    printed(aegis(four, "token create --agent a --out a.token"));
     for (who, is_signed) in [("--token-file a.token", false), (AS_A, true)] {
         let id = printed(aegis(four, &format!("propose -q --file request.json {who}")));
         let shown = four.ok(&["approvals", "show", &id]);
@@ -101,9 +101,9 @@ fn a_policy_changes_or_its_author_is_told(four: &Four) {
 fn a_command_changes_the_named_space_or_says_that_it_does_not(four: &Four) {
     printed(aegis(four, "space create board"));
     for line in [
-        "act set-tiers spending content.amount --over 1000=significant",
-        "act allow-any-approvers",
-        "act reset-reputations",
+        "policy set-tiers spending content.amount --over 1000=significant",
+        "approval allow-any-approvers",
+        "agent reset-reputations",
         "agent rename a Ann",
         "propose --title T --agent a --key a.pem",
     ] {
@@ -111,8 +111,8 @@ fn a_command_changes_the_named_space_or_says_that_it_does_not(four: &Four) {
         let warning = told(command(four, line).env("AEGIS_SPACE", "board").output().unwrap());
         assert!(warning.contains("AEGIS_SPACE names board"), "{line}: {warning}");
     }
-    assert_fails(&aegis(four, "--space nosuch act end-tiers spending"), 2, "the space default");
-    told(command(four, "act end-tiers spending").env("AEGIS_SPACE", "nosuch").output().unwrap());
+    assert_fails(&aegis(four, "--space nosuch policy delete-tiers spending"), 2, "the space default");
+    told(command(four, "policy delete-tiers spending").env("AEGIS_SPACE", "nosuch").output().unwrap());
     for (line, option) in [("--space board committee status", "--space"), ("-o json completions bash", "-o json")] {
         assert!(told(aegis(four, line)).contains(&format!("{option} has no effect")), "{line}");
     }
@@ -125,7 +125,7 @@ async fn a_removed_member_does_not_vote_through_her_delegate(four: &Four) {
     printed(aegis(four, &format!("proposals certificate {approval} --wait")));
     printed(aegis(four, &format!("proposals cancel {approval} {AS_A}")));
 
-    printed(aegis(four, "act delegate a --agent b --key b.pem"));
+    printed(aegis(four, "delegation create a --agent b --key b.pem"));
     let id = printed(aegis(four, "propose -q --open --title Benches"));
     assert!(told(aegis(four, "agent remove b")).contains("Benches"));
     printed(aegis(four, &format!("vote {id} for {AS_A}")));
@@ -147,7 +147,7 @@ async fn a_removed_member_does_not_vote_through_her_delegate(four: &Four) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_sign_what_they_see_and_decisions_do_what_they_say() {
     let four = Four::start().await;
-    printed(aegis(&four, "act allow-signers"));
+    printed(aegis(&four, "signer allow"));
     define(&four, "create", "prod", "--kind ssh --need 2 --of a,b,c --logins guest,root").await;
     define(&four, "create", "staging", "--kind ssh --need 2 --of a,b,c --logins guest,root").await;
     define(&four, "change", "prod", "--longest 8h").await;
@@ -167,12 +167,14 @@ async fn people_sign_what_they_see_and_decisions_do_what_they_say() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_command_with_a_genesis_document_believes_a_changed_field() {
     let four = Four::start().await;
-    for act in ["allow-signers", "allow-secret-votes"] {
-        printed(aegis(&four, &format!("act {act}")));
+    for command in ["signer allow", "policy allow-secret-votes"] {
+        printed(aegis(&four, command));
     }
     let (decided, _) = four.decide("Roof");
-    eventually("a checkpoint covers the decision", async || aegis(&four, "checkpoint").status.success().then_some(()))
-        .await;
+    eventually("a checkpoint covers the decision", async || {
+        aegis(&four, "audit checkpoint").status.success().then_some(())
+    })
+    .await;
     changed_fields::of_a_mirror(&four);
     changed_fields::of_checkpoints(&four);
     changed_fields::of_a_gate(&four);

@@ -147,7 +147,7 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     let mut four = Four::start_with(clock.rule()).await;
     let [a, b] = ["a", "b"].map(|agent| {
         let file = four.path(&format!("{agent}.token"));
-        four.ok(&["token", "issue", "--agent", agent, "--out", &file]);
+        four.ok(&["token", "create", "--agent", agent, "--out", &file]);
         DraftWriter::new("Bearer", &read(Path::new(&file)))
     });
     let roots = four.endpoints();
@@ -173,13 +173,13 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     four.ok(&["draft", "delete", unwanted, "-y", "--agent", "b", "--key", &key]);
 
     // The order erases no text of the ledger, and one node is away when it takes effect.
-    four.ok(&["act", "erase-texts", "b"]);
+    four.ok(&["erasure", "erase-texts", "b"]);
     four.kill(4);
     clock.set("+8d");
     eventually("the order is carried out", async || {
         // The leader's timer does not notice that the clock was set, but each entry carries out a part of the order.
         four.run(&["propose", "--title", "Later"]);
-        let receipt = four.ask(&["-o", "json", "act", "erasures", "erasure_1"])?;
+        let receipt = four.ask(&["-o", "json", "erasure", "show", "erasure_1"])?;
         (receipt["status"] == "done").then_some(())
     })
     .await;

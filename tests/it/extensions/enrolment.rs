@@ -210,12 +210,8 @@ fn released_versions_can_join_with_invitations_of_weight_1() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn below_level_6_links_have_no_record_and_are_revoked_later() {
-    let mut cluster = Cluster::init(1);
-    cluster.start_with(1, |node| {
-        node.env("AEGIS__CLUSTER__LEVEL", "5").env("AEGIS__CLUSTER__LEVEL_MAX", "5");
-    });
-    cluster.ready().await;
+async fn a_link_ends_with_its_space_or_when_it_is_revoked() {
+    let cluster = Cluster::start(1).await;
     let place = EnrolmentSetup::of(&cluster);
     let serve_with = |token: &str| {
         let mut serve = Command::new(bin());
@@ -228,24 +224,13 @@ async fn below_level_6_links_have_no_record_and_are_revoked_later() {
     let invite = |id: &str| place.ok(&["registrar", "invite", "--name", id, "--id", id]);
     let [ann, ben, kim] = ["ann", "ben", "kim"].map(invite);
     place.ok(&["join", &ann, "--key", "ann.pem"]);
-    place.refused(&["registrar", "revoke", "kim"], "level 6");
-    // The operator must not believe that this link makes an owner.
     place.ok(&["space", "create", "garden"]);
     let in_garden = ["registrar", "invite", "--name", "Olga", "--space", "garden"];
-    place.refused(&[&in_garden[..], &["--role", "owner"]].concat(), "level 6");
     let homeless = place.ok(&in_garden);
     place.ok(&["space", "remove", "garden"]);
     place.refused(&["join", &homeless, "--key", "olga.pem"], "does not exist any more");
 
-    cluster.kill(1);
-    cluster.start_node(1);
-    cluster.ready().await;
-    eventually("the level has risen", async || {
-        place.run(&["cluster", "level", "raise"]);
-        let revoked = place.run(&["registrar", "revoke", "kim"]);
-        revoked.status.success().then_some(())
-    })
-    .await;
+    place.ok(&["registrar", "revoke", "kim"]);
     place.refused(&["join", &kim, "--key", "kim.pem"], "was revoked");
     place.ok(&["join", &ben, "--key", "ben.pem"]);
 

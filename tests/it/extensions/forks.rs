@@ -64,7 +64,7 @@ async fn start(mirror: &mut MirrorProcess, words: &[&str]) {
 
 /// Returns the exit code and the results of `aegis audit checkpoint --compare`.
 fn compare(genesis: &str, words: &[&str]) -> (i32, Value) {
-    let output = aegis(&[&["-o", "json", "checkpoint", "--genesis", genesis, "--compare"], words].concat());
+    let output = aegis(&[&["-o", "json", "audit", "checkpoint", "--genesis", genesis, "--compare"], words].concat());
     let found = serde_json::from_slice(&output.stdout);
     let found = found.unwrap_or_else(|_| panic!("{}", text(&output)));
     (output.status.code().unwrap(), found)
@@ -143,7 +143,8 @@ async fn two_histories_give_a_proof_at_every_mirror_and_honest_ones_never_do() {
     let (code, found) = compare(&genesis, &[&left.url, &right.url, "--fork-out", &compared]);
     assert_eq!((code, &found["result"]), (5, &json!("fork")), "{found}");
     let id = &found["fork"]["id"];
-    let words = ["checkpoint", "--genesis", &genesis, "--timeout", "5", "--max-age", "0", "--fork-out", &compared];
+    let words =
+        ["audit", "checkpoint", "--genesis", &genesis, "--timeout", "5", "--max-age", "0", "--fork-out", &compared];
     let servers = ["--compare", &left.url, &right.url, &restored.url, &nodes[0]];
     let shown = text(&aegis(&[&words[..], &servers].concat()));
     for part in ["it contradicts", "older than --max-age", "no node can be reached", "aegis verify --fork"] {

@@ -73,7 +73,7 @@ fn decide_privately(four: &Four) -> String {
 async fn checkpoint_covers(four: &Four, ordinal: u64, nodes: usize) {
     for node in &four.endpoints()[..nodes] {
         eventually("a checkpoint covers the last closing", async || {
-            let note = four.run(&["--endpoint", node, "checkpoint"]).stdout;
+            let note = four.run(&["--endpoint", node, "audit", "checkpoint"]).stdout;
             String::from_utf8_lossy(&note).contains(&format!("\nordinal {ordinal}\n")).then_some(())
         })
         .await;
@@ -171,7 +171,7 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     let mut fifth = MirrorProcess::new(Path::new(&genesis), std::slice::from_ref(&first.url));
     assert_eq!(sync(&first, &[], 0)["closings"]["recounted"], 0);
 
-    four.ok(&["act", "allow-secret-votes"]);
+    four.ok(&["policy", "allow-secret-votes"]);
     register(&four, "d", &[]);
     register(&four, "e", &[]);
     let options = ["--method", "ranked_choice", "--options", "tea,coffee,juice", "--hide-results"];
@@ -230,12 +230,12 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     let offered = BTreeMap::from(offered.map(|(ordinal, proposal)| (ordinal, bundle(proposal))));
     assert!(offered[&1].contains(REASON) && offered[&PRIVATE_ORDINAL].contains(PRIVATE));
 
-    four.ok(&["act", "erase-proposal", &erased]);
+    four.ok(&["erasure", "erase-proposal", &erased]);
     clock.set("+8d");
     eventually("the order is carried out", async || {
         // The leader's timer does not notice that the clock was set, but each entry carries out a part of the order.
         propose(&four, "Later", &[]);
-        let order = four.ask(&["-o", "json", "act", "erasures", "erasure_1"])?;
+        let order = four.ask(&["-o", "json", "erasure", "show", "erasure_1"])?;
         (order["status"] == "done").then_some(())
     })
     .await;

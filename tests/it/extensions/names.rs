@@ -57,7 +57,7 @@ async fn the_voters_of_an_imported_election_are_forgotten() {
     std::fs::write(&file, election).unwrap();
     let registrar = cluster.data().join("operator/registrar.pem");
     let by = ["--registrar-key", registrar.to_str().unwrap()];
-    let import = ["import", "election", file.to_str().unwrap()];
+    let import = ["election", "import", file.to_str().unwrap()];
     let imported = cluster.cli_ok(&[&import[..], &by].concat());
     let results = ["-o", "json", "results", imported.trim()];
     let before = cluster.cli_ok(&results);
@@ -79,8 +79,8 @@ async fn an_election_is_not_imported_if_no_opinion_would_change_its_result() {
     let file = crate::support::files::project("tests/data/tables/no-opinion.csv");
     let registrar = cluster.data().join("operator/registrar.pem");
     let import = [
-        "import",
         "election",
+        "import",
         file.to_str().unwrap(),
         "--method",
         "condorcet",

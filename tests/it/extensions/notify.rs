@@ -41,10 +41,6 @@ fn free_ports() -> [u16; 2] {
 
 impl NotifySetup {
     async fn new(nodes: u8, more: &str) -> Self {
-        Self::at_level("2", nodes, more).await
-    }
-
-    async fn at_level(level: &str, nodes: u8, more: &str) -> Self {
         let mut cluster = Cluster::init(nodes);
         for id in cluster.ids() {
             let config = cluster.node_dir(id).join("node.toml");
@@ -52,9 +48,7 @@ impl NotifySetup {
             let api = format!("[api]\npublic_url = \"{PUBLIC_URL}\"");
             fs::write(&config, text.replacen("[api]", &api, 1)).unwrap();
         }
-        cluster.start_all_with(|command| {
-            command.env("AEGIS__CLUSTER__LEVEL", level);
-        });
+        cluster.start_all();
         cluster.ready().await;
         let folder = cluster.dir.path().join("notify");
         fs::create_dir(&folder).unwrap();
@@ -424,7 +418,7 @@ impl NotifySetup {
     }
 
     async fn with_members_and(count: u32, receivers: &str) -> Self {
-        let told = Self::at_level("6", 1, &format!("{MEMBERS}{receivers}")).await;
+        let told = Self::new(1, &format!("{MEMBERS}{receivers}")).await;
         told.cluster.register(1, count).await;
         let folder = MailFolder::of_registrar(&told.folder.join("registrar"));
         folder.prepare(PUBLIC_URL).unwrap();
@@ -539,7 +533,7 @@ async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
         assert!(chat.contains(&format!("aegis {command}")), "{chat}");
     }
     as_author(&told.cluster, "proposals execute prop_1");
-    as_author(&told.cluster, "act report prop_1 Dry");
+    as_author(&told.cluster, "proposal report prop_1 Dry");
     let record = told.folder.join("notify/reports.json");
     eventually("the decision is forgotten", || async {
         let record = fs::read_to_string(&record).unwrap();
@@ -561,7 +555,7 @@ async fn an_author_is_told_of_a_question_without_its_words() {
     told.notify_with(|notify| {
         notify.env("AEGIS_TOKEN_FILE", token);
     });
-    for (n, words) in [(2, "propose --title Roof --open"), (1, "comment prop_1 Leaky?")] {
+    for (n, words) in [(2, "propose --title Roof --open"), (1, "proposal comment prop_1 Leaky?")] {
         let (agent, key) = (format!("a{n}"), told.folder.join(format!("a{n}.pem")));
         write_secret(&key, &secret(n).to_pem());
         let signer = ["--agent", &agent, "--key", key.to_str().unwrap()];
@@ -579,7 +573,7 @@ async fn an_author_is_told_of_a_question_without_its_words() {
 async fn removal_and_erasure_delete_addresses() {
     let mut told = NotifySetup::with_members(3).await;
     told.cluster.cli_ok(&["agent", "remove", "a1"]);
-    told.cluster.cli_ok(&["act", "erase-texts", "a2"]);
+    told.cluster.cli_ok(&["erasure", "erase-texts", "a2"]);
     told.has_mailed("will be erased", "a2").await;
     let clock = WrongClock::new();
     clock.set("+8d");
@@ -611,7 +605,7 @@ async fn removal_and_erasure_delete_addresses() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
-    let mut told = NotifySetup::at_level("6", 1, &PEOPLE.replace("approver", "voter")).await;
+    let mut told = NotifySetup::new(1, &PEOPLE.replace("approver", "voter")).await;
     told.cluster.register(1, 2).await;
     let record = told.folder.join("notify/keys.json");
     eventually("the position is stored", async || record.exists().then_some(())).await;
@@ -631,11 +625,11 @@ async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_is_notified_of_an_override() {
-    let told = NotifySetup::at_level("3", 1, PEOPLE).await;
+    let told = NotifySetup::new(1, PEOPLE).await;
     told.cluster.register(1, 2).await;
     for words in [
         &["space", "group", "ops", "a1", "a2"][..],
-        &["act", "set-approval-rule", "production", "ops", "2", "--overriders", "ops"],
+        &["approval", "set-rule", "production", "ops", "2", "--overriders", "ops"],
     ] {
         told.cluster.cli_ok(words);
     }

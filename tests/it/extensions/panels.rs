@@ -59,7 +59,7 @@ fn the_panel_of_the_manual_learns_to_believe_the_one_who_is_right() {
     assert!(verified.contains("only the committee vouches for the electors' record"), "{verified}");
     assert!(verified.contains("truth     against, by administrator"), "{verified}");
     let policies: Value = serde_json::from_str(&dev.aegis(&["-o", "json", "policy", "list"])).unwrap();
-    assert!(!policies["policies"].to_string().contains("record") && policies["record_policies"][0]["name"] == "panel");
+    assert!(policies["policies"].as_array().unwrap().iter().any(|policy| policy["name"] == "panel"));
 }
 
 #[test]

@@ -283,7 +283,7 @@ async fn a_dishonest_node_cannot_make_a_command_run_or_run_twice() {
 
     // A node cannot replace the approvers of a rule.
     four.ok(&["space", "group", "ops", "b", "c"]);
-    four.ok(&["act", "set-approval-rule", "deploy", "ops", "2"]);
+    four.ok(&["approval", "set-rule", "deploy", "ops", "2"]);
     let (liar, key) = (NodeLie::DropsRule.start_liar(&four), four.path("a.pem"));
     let (genesis, ticket) = (four.path("c/genesis.json"), four.path("ticket"));
     let words = ["--endpoint", &liar, "gate", "--rule", "deploy", "--detach", &ticket];

@@ -39,7 +39,7 @@ impl Treasury {
         std::thread::spawn(|| lines.count());
 
         let four = Four::start().await;
-        printed(aegis(&four, "act allow-signers"));
+        printed(aegis(&four, "signer allow"));
         define(&four, "create", "treasury", "--kind safe --of a,b,c").await;
         let owners = printed(aegis(&four, "signer key treasury --genesis c/genesis.json"));
         let safe = chain_script(&[&["deploy", &rpc, "3"][..], &owners.lines().collect::<Vec<_>>()].concat());
@@ -54,13 +54,13 @@ impl Treasury {
     }
 
     fn ask(&self, options: &str) -> Output {
-        self.run(&format!("seal treasury --to {PAYEE} {options} --rpc {} --detach", self.rpc))
+        self.run(&format!("signer request treasury --to {PAYEE} {options} --rpc {} --detach", self.rpc))
     }
 
     /// Approves a request, and returns its signed transaction.
     fn signed(&self, id: &str) -> String {
         approve(&self.four, id);
-        printed(self.run(&format!("seal --resume {id}")))
+        printed(self.run(&format!("signer request --resume {id}")))
     }
 
     fn send(&self, transaction: &str) -> String {
@@ -83,8 +83,8 @@ impl Treasury {
         for agent in ["a", "b"] {
             answer(&self.four, "refuse", agent, &refused);
         }
-        assert_fails(&self.run(&format!("seal --resume {refused}")), 120, "--empty");
-        let empty = printed(self.run(&format!("seal --resume {refused} --empty")));
+        assert_fails(&self.run(&format!("signer request --resume {refused}")), 120, "--empty");
+        let empty = printed(self.run(&format!("signer request --resume {refused} --empty")));
         assert_eq!(self.send(&empty), "executed");
         assert_eq!(self.paid_wei(), "0");
 
@@ -93,9 +93,9 @@ impl Treasury {
         for agent in ["a", "b"] {
             answer(&self.four, "refuse", agent, &replacement);
         }
-        assert_fails(&self.run(&format!("seal --resume {replacement}")), 120, "refused by");
+        assert_fails(&self.run(&format!("signer request --resume {replacement}")), 120, "refused by");
         printed(self.run(&format!("proposals certificate {replacement} --wait")));
-        let request = format!("act request-signature {replacement} treasury");
+        let request = format!("signer request-signature {replacement} treasury");
         assert_fails(&self.run(&request), 1, "no decision that treasury can sign");
 
         chain_script(&["chain", &self.rpc, "5"]);
@@ -114,7 +114,7 @@ impl Treasury {
         let replacement = self.signed(&printed(self.ask("--value 0.5eth --data 0xc0ffee --replace 2")));
         assert_eq!(self.send(&replacement), "executed");
         assert_eq!(self.send(&too_much), INVALID_SIGNATURES);
-        let own_call = format!("seal treasury --to {} --data 0x610b5925 --rpc {}", self.safe, self.rpc);
+        let own_call = format!("signer request treasury --to {} --data 0x610b5925 --rpc {}", self.safe, self.rpc);
         assert_fails(&self.run(&own_call), 1, "may not call itself");
     }
 

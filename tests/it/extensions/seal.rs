@@ -140,7 +140,7 @@ async fn sshd_lets_in_only_whom_the_people_have_approved(four: &Four) {
     save_key(four, "prod");
     save_key(four, "staging");
 
-    let seal = |options: &str| format!("seal prod --agent a --key a.pem {options}");
+    let seal = |options: &str| format!("signer request prod --agent a --key a.pem {options}");
     assert_fails(&aegis(four, &seal("id --login guest")), 1, "name the file that ends with .pub");
     assert_fails(&aegis(four, &seal("id.pub")), 2, "--login");
     assert_fails(&aegis(four, &seal("id.pub --login guest --action {}")), 2, "does not apply");
@@ -157,14 +157,14 @@ async fn sshd_lets_in_only_whom_the_people_have_approved(four: &Four) {
         assert!(has_line(&shown, line), "{shown}");
     }
     assert!(page.contains("The signer prod signs an SSH certificate") && page.contains(fingerprint), "{page}");
-    assert_fails(&aegis(four, &format!("seal --resume {id} --no-wait")), 123, "0 of 2 approved");
+    assert_fails(&aegis(four, &format!("signer request --resume {id} --no-wait")), 123, "0 of 2 approved");
     approve(four, &id);
     let (code, said) = waiting.end();
     assert!(code == Some(0) && said.contains("is valid until") && said.contains("nobody outside"), "{said}");
     let log = log_in(four, &user, "valid", "prod.pub");
     assert!(log.contains("Accepted publickey") && log.contains(&format!("ID {id} ")), "{log}");
     assert!(!log_in(four, &user, "valid", "staging.pub").contains("Accepted"));
-    let again = printed(aegis(four, &format!("seal --resume {id}")));
+    let again = printed(aegis(four, &format!("signer request --resume {id}")));
     assert_eq!(again, fs::read_to_string(four.path("valid")).unwrap().trim());
 
     for (options, reason) in
@@ -172,7 +172,7 @@ async fn sshd_lets_in_only_whom_the_people_have_approved(four: &Four) {
     {
         let id = printed(aegis(four, &seal(&format!("id.pub {options} --detach"))));
         approve(four, &id);
-        printed(aegis(four, &format!("seal --resume {id} --agent a --key a.pem --out invalid")));
+        printed(aegis(four, &format!("signer request --resume {id} --agent a --key a.pem --out invalid")));
         eventually("sshd refuses the certificate", async || {
             let log = log_in(four, &user, "invalid", "prod.pub");
             (log.contains(reason) && !log.contains("Accepted")).then_some(())
@@ -183,19 +183,19 @@ async fn sshd_lets_in_only_whom_the_people_have_approved(four: &Four) {
 
     let id = printed(aegis(four, &seal("id.pub --login guest --detach")));
     answer(four, "refuse", "b", &id);
-    assert_fails(&aegis(four, &format!("seal --resume {id}")), 120, "refused by b");
+    assert_fails(&aegis(four, &format!("signer request --resume {id}")), 120, "refused by b");
 }
 
 /// Agent a has a valid certificate already, in the file `valid`.
 async fn a_revocation_list_shuts_certificates_out(four: &Four) {
     let user = printed(tool(four, "id", &["-un"]).output().unwrap());
-    let seal = format!("seal prod id.pub --login {user} --forwarding --detach");
+    let seal = format!("signer request prod id.pub --login {user} --forwarding --detach");
     assert_fails(&aegis(four, &seal), 1, "permits no forwarding");
     define(four, "change", "prod", "--forwarding").await;
     let id = printed(aegis(four, &seal));
     assert!(four.ok(&["approvals", "show", &id]).contains("port forwarding to every host"));
     approve(four, &id);
-    printed(aegis(four, &format!("seal --resume {id} --out jump")));
+    printed(aegis(four, &format!("signer request --resume {id} --out jump")));
     let fields = printed(tool(four, "ssh-keygen", &["-Lf", "jump"]).output().unwrap());
     assert!(fields.contains("permit-port-forwarding"), "{fields}");
 
@@ -207,7 +207,7 @@ async fn a_revocation_list_shuts_certificates_out(four: &Four) {
         ["valid", "jump"].map(|file| log_in(four, &user, file, "prod.pub").contains("Accepted"))
     };
     assert_eq!(accepted(), [true, true]);
-    printed(aegis(four, &format!("act revoke-request {id} --agent b --key b.pem")));
+    printed(aegis(four, &format!("signer revoke-request {id} --agent b --key b.pem")));
     assert_eq!(accepted(), [true, false]);
     let removed = aegis(four, "agent remove a");
     assert!(String::from_utf8_lossy(&removed.stderr).contains("a can log in with the SSH certificate"), "{removed:?}");
@@ -257,7 +257,7 @@ async fn ssh_keygen_verifies_a_release_on_which_a_group_has_voted(four: &Four) {
     save_key(four, "releases");
     fs::write(four.path("größe.tar"), "release").unwrap();
     fs::write(four.path("other.tar"), "relea5e").unwrap();
-    let waiting = Gate::begin(&mut command(four, "seal releases größe.tar --hide-results"));
+    let waiting = Gate::begin(&mut command(four, "signer request releases größe.tar --hide-results"));
     let (id, digest) = (waiting.id.trim_end_matches(':'), Digest::of("release").to_string());
     assert!(printed(aegis(four, &format!("-o json proposals show {id}"))).contains("at_end"));
     assert!(has_line(&four.ok(&["proposals", "show", id]), &format!("SHA-256 {digest}")));
@@ -280,19 +280,19 @@ fn claims(token: &str) -> Value {
 /// Returns one of the receipts.
 async fn the_command_and_both_clients_get_receipts(four: &Four) -> String {
     define(four, "create", "receipts", "--kind jwt --of a,b,c").await;
-    let id = printed(aegis(four, r#"seal receipts --action {"deploy":"4f2a"} --run-secret run --detach"#));
+    let id = printed(aegis(four, r#"signer request receipts --action {"deploy":"4f2a"} --run-secret run --detach"#));
     approve(four, &id);
-    let first = printed(aegis(four, &format!("seal --resume {id}")));
+    let first = printed(aegis(four, &format!("signer request --resume {id}")));
     let token = claims(&first);
     let secret = fs::read_to_string(four.path("run")).unwrap();
     assert_eq!(token["run_sha256"], json!(Digest::of(secret.trim())));
-    assert_eq!(claims(&printed(aegis(four, &format!("seal decisions {id}"))))["sub"], id);
+    assert_eq!(claims(&printed(aegis(four, &format!("signer request decisions {id}"))))["sub"], id);
 
-    let brief = printed(aegis(four, "seal receipts --action {} --for 1s --detach"));
+    let brief = printed(aegis(four, "signer request receipts --action {} --for 1s --detach"));
     approve(four, &brief);
     eventually("the token has expired", async || {
         fs::write(four.path("token"), &first).unwrap();
-        let output = aegis(four, &format!("seal --resume {brief} --out token"));
+        let output = aegis(four, &format!("signer request --resume {brief} --out token"));
         String::from_utf8_lossy(&output.stderr).contains("warning: the token has expired").then_some(())
     })
     .await;
@@ -316,13 +316,13 @@ async fn the_command_and_both_clients_get_receipts(four: &Four) -> String {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn other_programs_obey_what_the_people_of_a_signer_have_decided() {
     let four = Four::start().await;
-    printed(aegis(&four, "act allow-signers"));
+    printed(aegis(&four, "signer allow"));
     for category in ["standard", "significant"] {
         let mut policy = four.ask(&["-o", "json", "policy", "show", category]).unwrap();
         policy["version"] = json!(policy["version"].as_u64().unwrap() + 1);
         (policy["appeal_window_s"], policy["implementation_delay_s"]) = (json!(1), json!(1));
         fs::write(four.path("policy.json"), policy.to_string()).unwrap();
-        printed(aegis(&four, &format!("act install-policy policy.json --category {category}")));
+        printed(aegis(&four, &format!("policy install policy.json --category {category}")));
     }
     sshd_lets_in_only_whom_the_people_have_approved(&four).await;
     ssh_keygen_verifies_a_release_on_which_a_group_has_voted(&four).await;

@@ -91,7 +91,7 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
     cluster.start_all();
     cluster.ready().await;
     cluster.attest(VOTERS).await;
-    cluster.cli_ok(&["act", "allow-secret-votes"]);
+    cluster.cli_ok(&["policy", "allow-secret-votes"]);
     // The seats begin to make joint keys now.
     cluster.kill(2);
     cluster.start_node(2);
@@ -160,7 +160,7 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_replaced_seat_helps_to_decrypt_a_vote_that_began_without_it() {
     let mut four = Four::start().await;
-    four.ok(&["act", "allow-secret-votes"]);
+    four.ok(&["policy", "allow-secret-votes"]);
     let registrar = four.path("c/operator/registrar.pem");
     for agent in ["d", "e"] {
         let key = four.path(&format!("{agent}.pem"));

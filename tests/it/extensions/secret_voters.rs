@@ -31,7 +31,7 @@ async fn with_secret_votes() -> Cluster {
     for n in 1..=VOTERS {
         write_secret(&key(&cluster, n), &secret(n).to_pem());
     }
-    cluster.cli_ok(&["act", "allow-secret-votes"]);
+    cluster.cli_ok(&["policy", "allow-secret-votes"]);
     cluster
 }
 

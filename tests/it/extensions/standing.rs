@@ -29,7 +29,7 @@ fn vote(four: &Four, id: &str, agents: &[&str]) {
 }
 
 /// Waits for the certificate, and recounts the bundle with both verifiers. Returns the output of `aegis verify`.
-fn verify(four: &Four, id: &str, is_for_older_versions: bool) -> String {
+fn verify(four: &Four, id: &str) -> String {
     let [file, bundle, genesis] = ["certificate", "bundle", "c/genesis.json"].map(|name| four.path(name));
     std::fs::write(&file, four.ok(&["proposals", "certificate", id, "--wait"])).unwrap();
     std::fs::write(&bundle, four.ok(&["proposals", "bundle", id])).unwrap();
@@ -39,7 +39,7 @@ fn verify(four: &Four, id: &str, is_for_older_versions: bool) -> String {
     if let Some(older) = std::env::var_os("AEGIS_OLDER_BINARY") {
         let code = |words: &[&str]| Command::new(&older).args(words).output().unwrap().status.code();
         assert_eq!(code(&["verify", "--genesis", &genesis, &file]), Some(0));
-        assert_eq!(code(&recount), Some(if is_for_older_versions { 0 } else { 5 }));
+        assert_eq!(code(&recount), Some(0));
     }
     four.ok(&recount)
 }
@@ -53,8 +53,8 @@ fn assert_has(text: &str, part: &str) {
 async fn the_majority_follows_the_amount_the_turnout_and_the_time() {
     let clock = WrongClock::new();
     let mut four = Four::start_with(clock.rule()).await;
-    four.ok(&words("act set-tiers spending content.amount --over 1000=significant,50000=critical --window 30d"));
-    let tiers = four.ok(&["act", "tiers"]);
+    four.ok(&words("policy set-tiers spending content.amount --over 1000=significant,50000=critical --window 30d"));
+    let tiers = four.ok(&["policy", "tiers"]);
     assert!(has_line(&tiers, "spending content.amount 30 days 50000 critical"), "{tiers}");
     let (roof, remarks) = propose(&four, r#"--content {"amount":80000}"#);
     assert_has(&remarks, "The amount is over 50000, so this proposal is critical: it needs at least 90");
@@ -62,12 +62,12 @@ async fn the_majority_follows_the_amount_the_turnout_and_the_time() {
     assert_eq!(split, "");
     assert_has(&remarks, "together with the author's earlier 80000");
     vote(&four, &roof, &["a", "b", "c"]);
-    assert!(has_line(&verify(&four, &roof, true), "policy critical, version 2"));
+    assert!(has_line(&verify(&four, &roof), "policy critical, version 2"));
 
     // A command has no amount, so it is in the highest tier.
     four.ok(&words("space group ops b c"));
-    four.ok(&words("act set-approval-rule pay ops 1"));
-    four.ok(&words("act set-tiers payments content.action.amount --rule pay --over 500=2"));
+    four.ok(&words("approval set-rule pay ops 1"));
+    four.ok(&words("policy set-tiers payments content.action.amount --rule pay --over 500=2"));
     script(&four, "#!/bin/sh\n");
     let mut gate = Command::new(bin());
     gate.args(words("gate --agent a --key a.pem --genesis c/genesis.json --rule pay -- ./deploy.sh"));
@@ -87,13 +87,13 @@ async fn the_majority_follows_the_amount_the_turnout_and_the_time() {
     clock.set("+60h");
     four.start_all().await;
     assert_has(&four.ok(&["results", &tuesdays]), "It is approved in 4 days unless it stops passing.");
-    let rejected = verify(&four, &statutes, false);
+    let rejected = verify(&four, &statutes);
     assert!(has_line(&rejected, "decision rejected"), "{rejected}");
     assert_has(&rejected, "counts as half a vote against");
     assert_has(&four.ok(&["results", &statutes]), "at this turnout, even all votes are too few");
 
     clock.set("+8d");
-    let approved = verify(&four, &tuesdays, false);
+    let approved = verify(&four, &tuesdays);
     assert!(has_line(&approved, "decision approved"), "{approved}");
     assert_has(&approved, "only the committee vouches that the proposal had been passing");
     let status = four.ok(&["status"]);

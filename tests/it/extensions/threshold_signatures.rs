@@ -41,7 +41,7 @@ async fn verified(four: &Four, signer: &str, token: &str, seconds: u32) -> Value
 }
 
 async fn approved_request(four: &Four) -> String {
-    let seal = r#"seal deploy --action {"release":"1.4"} --for 1h --detach"#;
+    let seal = r#"signer request deploy --action {"release":"1.4"} --for 1h --detach"#;
     if !std::fs::exists(four.path("a.token")).unwrap() {
         printed(aegis(four, "token create --agent a --out a.token"));
     }
@@ -103,7 +103,7 @@ async fn relayed(four: &Four, parent: &str) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_restore() {
     let mut four = Four::start().await;
-    printed(aegis(&four, "act allow-signers"));
+    printed(aegis(&four, "signer allow"));
     let committee = read(&four, "/committee", |it| it["epoch"] == 0).await;
     assert_eq!(committee["joint_keys"], Value::Null);
     define(&four, "create", "deploy", "--kind jwt --of a,b,c --audience ci").await;
@@ -120,7 +120,7 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     let path = format!("/proposals/{id}/signature");
     let missing = json!(["node-3", "node-4"]);
     read(&four, &path, |it| it["missing_seats"] == missing).await;
-    let unsigned = four.run(&["seal", "--resume", &id, "--timeout", "1"]);
+    let unsigned = four.run(&["signer", "request", "--resume", &id, "--timeout", "1"]);
     assert_eq!(unsigned.status.code(), Some(122), "{unsigned:?}");
     four.kill(2);
     four.start_node(2);
@@ -138,7 +138,7 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     assert_eq!(expired["error"], "ERR_JWT_EXPIRED");
     let of_other = verified(&four, "decisions", token, 0).await;
     assert_eq!(of_other["error"], "ERR_JWKS_NO_MATCHING_KEY");
-    let statement = printed(aegis(&four, &format!("seal decisions {id}")));
+    let statement = printed(aegis(&four, &format!("signer request decisions {id}")));
     let statement = verified(&four, "decisions", &statement, 0).await;
     assert_eq!(statement["statement"]["outcome"], "approved");
 
@@ -159,7 +159,7 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     let _relay = start_as_relay(&four, "serve");
     relayed(&four, &parent).await;
     four.kill_all();
-    let unanswered = four.run(&["seal", "--resume", &id, "--timeout", "1"]);
+    let unanswered = four.run(&["signer", "request", "--resume", &id, "--timeout", "1"]);
     assert_fails(&unanswered, 122, "no node");
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     let operator = four.path("c/operator");
@@ -171,7 +171,7 @@ async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_
     four.start_all().await;
     relayed(&four, &parent).await;
     let id = approved_request(&four).await;
-    let new_token = printed(aegis(&four, &format!("seal --resume {id}")));
+    let new_token = printed(aegis(&four, &format!("signer request --resume {id}")));
     assert_eq!(verified(&four, "deploy", &new_token, 0).await["sub"], id);
     let old = verified(&four, "deploy", token, 0).await;
     assert_eq!(old["error"], "ERR_JWKS_NO_MATCHING_KEY");

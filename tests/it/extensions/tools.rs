@@ -30,7 +30,7 @@ fn the_official_clients_call_every_tool() {
     let output = run(Command::new("node").arg("tools.mjs").args(arguments));
     assert_eq!(output, "every tool answers: true\n");
     let output = run(python().arg("tools.py").args(arguments));
-    assert_eq!(output, "every former tool answers\n");
+    assert_eq!(output, "a proposal and an approval are decided\n");
 }
 
 #[test]
@@ -122,7 +122,7 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
     aegis_ok(&["keygen", &key]);
     four.ok(&["agent", "register", "bot", "--key", &key, "--registrar-key", &registrar]);
     four.ok(&["space", "group", "ops", "a", "b", "c"]);
-    four.ok(&["act", "set-approval-rule", "payments", "ops", "1"]);
+    four.ok(&["approval", "set-rule", "payments", "ops", "1"]);
     fs::write(four.path("bank.toml"), bank_policy("payments")).unwrap();
 
     approve_payment(&four, "a").await;

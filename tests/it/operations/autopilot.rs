@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::support::cluster::{Cluster, eventually};
 
 pub fn autopilot(cluster: &Cluster) -> Option<Value> {
-    let output = cluster.cli(&["-o", "json", "autopilot"]);
+    let output = cluster.cli(&["-o", "json", "cluster", "autopilot"]);
     serde_json::from_slice(&output.stdout).ok()
 }
 
@@ -42,7 +42,7 @@ pub fn add_learner(cluster: &Cluster, node: u64) {
 fn a_witness_cannot_be_a_standby() {
     let cluster = Cluster::init_with_committee();
     let mut check = Command::new(crate::support::cluster::bin());
-    check.args(["config", "check"]).arg(cluster.node_dir(4).join("node.toml"));
+    check.args(["cluster", "config", "check"]).arg(cluster.node_dir(4).join("node.toml"));
     let output = check.env("AEGIS__AUTOPILOT__STANDBY", "true").output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(5), "{stderr}");

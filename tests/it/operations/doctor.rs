@@ -112,7 +112,7 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
     let mut cluster = Cluster::init(4);
     let (clock, disk) = (WrongClock::new(), FaultyDisk::new());
     let set = |command: &mut Command, settings: &[(&str, &str)]| {
-        let everywhere = [("CLUSTER__LEVEL", "2"), ("RAFT__CLOCK_TOLERANCE_MS", "60000")];
+        let everywhere = [("CLUSTER__LEVEL", "9"), ("RAFT__CLOCK_TOLERANCE_MS", "60000")];
         for (key, value) in everywhere.iter().chain(settings) {
             command.env(format!("AEGIS__{key}"), value);
         }
@@ -126,7 +126,7 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
         clock.rule()(command);
     });
     cluster.start_with(3, |command| {
-        set(command, &[("AUTOPILOT__ZONE", "b"), ("CLUSTER__LEVEL_MAX", "2")]);
+        set(command, &[("AUTOPILOT__ZONE", "b"), ("CLUSTER__LEVEL_MAX", "9")]);
         disk.attach(command);
     });
     // The API of the last node is not where the doctor expects it, so the other nodes have to relay its problems.

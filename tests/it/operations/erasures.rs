@@ -18,8 +18,8 @@ use crate::support::four::Four;
 
 const CANARY: &str = "canary-5f0e27c9d1";
 
-fn level_four(command: &mut Command) {
-    command.env("AEGIS__CLUSTER__LEVEL", "4").env("AEGIS__STORAGE__CLEANING_INTERVAL_S", "1");
+fn clean_often(command: &mut Command) {
+    command.env("AEGIS__STORAGE__CLEANING_INTERVAL_S", "1");
 }
 
 /// Verifies a file, also with an older version if `make upgrade-test` has built one.
@@ -38,7 +38,7 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     let rule = clock.rule();
     let mut four = Four::start_with(move |command| {
         rule(command);
-        level_four(command);
+        clean_often(command);
     })
     .await;
     let key = four.path("a.pem");
@@ -66,14 +66,14 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
     fs::create_dir(four.path("backups")).unwrap();
     four.ok(&["snapshot", "save", &old]);
 
-    let ordered = four.ok(&[&["act", "erase-texts", "a"][..], &by].concat());
+    let ordered = four.ok(&[&["erasure", "erase-texts", "a"][..], &by].concat());
     assert!(ordered.starts_with("erasure_1: the texts are erased on"), "{ordered}");
-    four.ok(&["act", "erase-proposal", &gone]);
+    four.ok(&["erasure", "erase-proposal", &gone]);
     four.ok(&["proposals", "cancel", undecided]);
     four.ok(&["proposals", "certificate", undecided, "--wait"]);
-    four.ok(&["act", "erase-proposal", undecided]);
+    four.ok(&["erasure", "erase-proposal", undecided]);
     clock.set("+8d");
-    let receipt = |erasure| four.ask(&["-o", "json", "act", "erasures", erasure]);
+    let receipt = |erasure| four.ask(&["-o", "json", "erasure", "show", erasure]);
     for erasure in ["erasure_1", "erasure_2", "erasure_3"] {
         eventually("all nodes report that their files are clean", async || {
             let receipt = receipt(erasure)?;
@@ -141,7 +141,7 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
 }
 
 fn receipt(four: &Four, erasure: &str) -> Option<Value> {
-    four.ask(&["-o", "json", "act", "erasures", erasure])
+    four.ask(&["-o", "json", "erasure", "show", erasure])
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -151,7 +151,7 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     let four = Four::start_with(clock.rule()).await;
     script(&four, "#!/bin/sh\n");
     four.ok(&["space", "group", "ops", "a", "b"]);
-    four.ok(&["act", "set-approval-rule", "deploy", "ops", "1", "--overriders", "ops"]);
+    four.ok(&["approval", "set-rule", "deploy", "ops", "1", "--overriders", "ops"]);
     let (key, title) = (four.path("a.pem"), format!("Expel {CANARY}"));
     let overridden = Command::new(bin())
         .args(["gate", "--rule", "deploy", "--override", CANARY])
@@ -166,10 +166,10 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     let draft = four.ask(&[&propose[..], &["--agent", "a", "--key", &key]].concat());
     let digest: Digest = draft.unwrap()["digest"].as_str().unwrap().parse().unwrap();
 
-    four.ok(&["act", "erase-texts", "a"]);
+    four.ok(&["erasure", "erase-texts", "a"]);
     clock.set("+1800");
-    four.ok(&["act", "erase-proposal", "prop_1"]);
-    let told = |erasure| four.ok(&["act", "erasures", erasure]);
+    four.ok(&["erasure", "erase-proposal", "prop_1"]);
+    let told = |erasure| four.ok(&["erasure", "show", erasure]);
     assert!(told("erasure_1").contains("aegis erasure erase-proposal prop_1"));
     assert!(told("erasure_2").contains("cancel the draft: aegis proposal cancel prop_1"));
     four.ok(&["proposals", "cancel", "prop_1"]);
@@ -209,7 +209,7 @@ async fn a_restore_keeps_an_order_that_was_given_after_the_snapshot() {
     let mut four = Four::start().await;
     let (old, new) = (four.path("old.snapshot"), four.path("new.snapshot"));
     four.ok(&["snapshot", "save", &old]);
-    four.ok(&["act", "erase-texts", "a"]);
+    four.ok(&["erasure", "erase-texts", "a"]);
     let ordered = receipt(&four, "erasure_1").unwrap();
     four.ok(&["snapshot", "save", &new]);
 
@@ -246,7 +246,7 @@ async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
         assert!(status.is_success(), "{body}");
     }
     cluster.cli_ok(&["proposals", "cancel", "prop_1"]);
-    cluster.cli_ok(&["act", "erase-proposal", "prop_1"]);
+    cluster.cli_ok(&["erasure", "erase-proposal", "prop_1"]);
     let filler = disk.fill_but(12);
     // While RocksDB rewrites a file, the free space can be below the floor for a moment.
     let write = async || {

@@ -93,7 +93,7 @@ async fn an_export_is_verified_offline_and_shows_every_change() {
         let register =
             format!("agent register {name} --space board --key {name}.pem --registrar-key c/operator/registrar.pem");
         run(&four, &register);
-        run(&four, &format!("agent token {name} --space board --out {name}.token"));
+        run(&four, &format!("token create --agent {name} --space board --out {name}.token"));
         format!("--agent {name} --key {name}.pem --token-file {name}.token --space board")
     });
     let decide = |title: &str| {
@@ -124,7 +124,7 @@ async fn an_export_is_verified_offline_and_shows_every_change() {
     run(&four, &VERIFY.replace("out", "export"));
     assert_fails(&aegis(&four, "space export default --dir out"), 1, "has the export of another space");
     assert_fails(&aegis(&four, "space export board --dir c"), 1, "is not empty");
-    run(&four, "agent token a --out a.token");
+    run(&four, "token create --agent a --out a.token");
     assert_fails(&aegis(&four, "space export board --dir other --token-file a.token"), 3, "board");
 
     decide("Door");
@@ -133,10 +133,10 @@ async fn an_export_is_verified_offline_and_shows_every_change() {
     assert_eq!(counts(&four, EXPORT), [4, 3, 1, 0, 0]);
 
     run(&four, &format!("proposals bundle {outside} --out outside.json"));
-    run(&four, &format!("act erase-proposal {roof}"));
+    run(&four, &format!("erasure erase-proposal {roof}"));
     clock.set("+8d");
     eventually("the proposal is erased, and the hidden vote has ended", async || {
-        let is_done = four.ask(&["-o", "json", "act", "erasures", "erasure_1"])?["status"] == "done";
+        let is_done = four.ask(&["-o", "json", "erasure", "show", "erasure_1"])?["status"] == "done";
         (is_done && four.run(&["proposals", "certificate", &hidden]).status.success()).then_some(())
     })
     .await;

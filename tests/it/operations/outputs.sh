@@ -237,12 +237,12 @@ changes draft submit "$(get '.drafts[0].id' draft list)" --yes
 P=$(newest)
 aegis proposal review "$P"
 shows proposal comment "$P" fine
-get '.comments != []' comment "$P"
+get '.comments != []' proposal comment "$P"
 notes shared create tags --type or-set
 shows shared add tags a
 aegis shared add tags b
 shows shared remove tags b
-get '.value == ["a"]' shared get tags
+get '.value == ["a"]' shared show tags
 shows shared set colour red
 shows shared show colour
 notes shared delete colour --yes
@@ -406,7 +406,7 @@ changes agent report ann --phi 0.5 --coherence 0.5 --stability 0.5 --divergence 
 changes agent report-stake ann 5
 changes agent appoint-operator ann
 changes agent dismiss-operator ann
-changes token create ann --out ann.token
+changes token create --agent ann --out ann.token
 changes token create --role reader --out reader.token
 has .token_id
 shows token list
@@ -477,7 +477,7 @@ changes erasure set-retention board standard --days 30
 changes erasure set-ballot-retention board --days 4w
 changes erasure erase-texts demo-1
 has .erasure_id
-E=$(get '.erasures[0].erasure_id' act erasures)
+E=$(get '.erasures[0].erasure_id' erasure list)
 shows erasure list
 shows erasure show "$E"
 changes erasure suspend "$E" --until "$(in_hours 1)"

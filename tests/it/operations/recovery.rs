@@ -170,11 +170,11 @@ fn a_configuration_is_checked_with_the_files_that_it_names() {
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     aegis_ok(&["init", "--committee", "--dir", &path("c")]);
     let config = path("c/node-1/node.toml");
-    aegis_ok(&["config", "check", &config]);
+    aegis_ok(&["cluster", "config", "check", &config]);
     for file in ["genesis.json", "node-key.pem", "seat-key.pem", "store"] {
         let (file, away) = (path(&format!("c/node-1/{file}")), path("away"));
         fs::rename(&file, &away).unwrap();
-        let output = crate::support::cluster::aegis(&["config", "check", &config]);
+        let output = crate::support::cluster::aegis(&["cluster", "config", "check", &config]);
         assert_eq!(output.status.code(), Some(5), "{file}");
         assert!(stderr_text(&output).contains(&file), "{}", stderr_text(&output));
         fs::rename(&away, &file).unwrap();

@@ -352,7 +352,7 @@ async fn a_founding_over_a_working_committee_raises_an_alarm(shell: &mut Shell) 
     .await;
     // The metric shows that a sample has begun. It has ended once the next one has begun.
     for _ in 0..2 {
-        cluster.cli_ok(&["act", "reset-reputations"]);
+        cluster.cli_ok(&["agent", "reset-reputations"]);
         let written = cluster.status(1).await.unwrap()["applied_index"].as_f64();
         eventually("node 1 has seen the committee work", async || {
             (cluster.metric(1, "aegis_applied_index").await >= written).then_some(())
@@ -398,7 +398,7 @@ async fn a_forked_history_is_restored_with_its_certificate(shell: &mut Shell) {
 async fn the_level_is_released_and_raised(shell: &mut Shell) {
     let mut cluster = Cluster::init(5);
     cluster.start_all_with(|command| {
-        command.env("AEGIS__CLUSTER__LEVEL", "2");
+        command.env("AEGIS__CLUSTER__LEVEL", "9");
     });
     cluster.ready().await;
     cluster.cli_ok(&["cluster", "level", "hold"]);
@@ -411,7 +411,7 @@ async fn the_level_is_released_and_raised(shell: &mut Shell) {
     let raise = RemedyCommand::RaiseLevel { without: &[4, 5] };
     let kept_back = advised(&cluster, &raise.line()).await;
     let raised = shell.paste(&cluster, &kept_back, raise);
-    assert!(raised.contains("level      3"), "{raised}");
+    assert!(raised.contains("level      10"), "{raised}");
 }
 
 async fn wrong_clocks_are_corrected(shell: &mut Shell) {
@@ -554,7 +554,7 @@ async fn a_halted_vote_is_counted_and_repeated(shell: &mut Shell) {
     shell.paste(&cluster, &halted, RemedyCommand::Resume);
     is_gone(&cluster, "votes_halted").await;
 
-    cluster.cli_ok(&["act", "reset-reputations"]);
+    cluster.cli_ok(&["agent", "reset-reputations"]);
     for (series, expected) in
         [("consensus_network_avg_reputation", 0.7), (r#"aegis_reputation_agents{range="0.6-0.8"}"#, 6.0)]
     {

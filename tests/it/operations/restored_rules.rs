@@ -62,32 +62,32 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         &format!("space role {bea} owner"),
         &format!("space group chairs {bea}"),
         &format!("space group payers {bea}"),
-        &format!("act set-approval-rule fees chairs,payers 1 --veto {owner}"),
-        "act delegate a2 --agent a1 --key ~/a1.pem",
-        &format!("act set-approval-rule pay chairs 1 --overriders chairs {owner}"),
-        "act set-approval-rule deploy ops 1",
-        "act set-approval-rule read ops 2",
-        "act set-approval-rule wipe ops 1",
-        "act set-tiers travel content.fare --over 100=critical",
-        "act set-retention default standard --days 7",
+        &format!("approval set-rule fees chairs,payers 1 --veto {owner}"),
+        "delegation create a2 --agent a1 --key ~/a1.pem",
+        &format!("approval set-rule pay chairs 1 --overriders chairs {owner}"),
+        "approval set-rule deploy ops 1",
+        "approval set-rule read ops 2",
+        "approval set-rule wipe ops 1",
+        "policy set-tiers travel content.fare --over 100=critical",
+        "erasure set-retention default standard --days 7",
         "snapshot save ~/old.snapshot",
-        &format!("act set-approval-rule pay chairs 1 {owner}"),
-        &format!("act set-approval-rule fees chairs,payers 1 {owner}"),
+        &format!("approval set-rule pay chairs 1 {owner}"),
+        &format!("approval set-rule fees chairs,payers 1 {owner}"),
         &format!("space group payers {bea} --leave {owner}"),
-        "act delegate a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem",
-        "act set-approval-rule deploy ops 3",
-        "act set-approval-rule read ops 1 --veto",
-        "act end-approval-rule wipe",
-        "act set-tiers spending content.amount --over 1000=critical",
-        "act set-tiers travel content.fare --over 500=critical+1/10 --window 1d",
-        "act require-approval-rules",
-        "act set-retention default standard",
+        "delegation create a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem",
+        "approval set-rule deploy ops 3",
+        "approval set-rule read ops 1 --veto",
+        "approval delete-rule wipe",
+        "policy set-tiers spending content.amount --over 1000=critical",
+        "policy set-tiers travel content.fare --over 500=critical+1/10 --window 1d",
+        "approval require-rules",
+        "erasure set-retention default standard",
         "space quota board --members none --open-proposals 2",
         "space policy board standard critical",
         "space rename board council",
         "space look default --title Club",
-        "act appoint-operator a1",
-        "act name-deciders a1,a2,a3",
+        "agent appoint-operator a1",
+        "cluster name-deciders a1,a2,a3",
     ] {
         run(&cluster, line);
     }
@@ -125,7 +125,7 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         [r#""deploy" 3 false []"#, r#""fees" 1 true []"#, r#""pay" 1 false []"#, r#""read" 2 true []"#],
         "{rules}"
     );
-    let tiers = run(&cluster, "act tiers");
+    let tiers = run(&cluster, "policy tiers");
     assert!(tiers.contains("spending") && !tiers.contains("500"), "{tiers}");
     let genesis = cluster.data().join("genesis.json");
     let gate = format!("gate --need 1 --of a1 --genesis {} --no-wait -- true", genesis.display());
@@ -157,11 +157,11 @@ async fn an_export_of_the_audit_log_names_the_commands_that_changed_rules() {
     let mut cluster = cluster_with_group().await;
     for line in [
         "snapshot save ~/old.snapshot",
-        "act set-approval-rule deploy ops 3",
-        "act set-tiers spending content.amount --over 1000=critical",
-        "act require-approval-rules",
+        "approval set-rule deploy ops 3",
+        "policy set-tiers spending content.amount --over 1000=critical",
+        "approval require-rules",
         "space create board",
-        "token issue --role reader --out ~/token",
+        "token create --role reader --out ~/token",
         "audit export --out ~/audit.ndjson",
     ] {
         run(&cluster, line);
@@ -189,28 +189,4 @@ async fn an_export_of_the_audit_log_repeats_the_lowest_role_and_names_the_others
     assert_eq!(repeated, ["role manager of a1, who is reader now"]);
     assert_eq!(left.len(), 1, "{left:#?}");
     assert!(left[0].starts_with("grant_role by administrator 2 times since"), "{left:#?}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_delegation_is_revoked_if_the_level_of_the_snapshot_cannot_store_its_end() {
-    let mut cluster = Cluster::init(1);
-    cluster.start_all_with(|node| {
-        node.env("AEGIS__CLUSTER__LEVEL", "2").env("AEGIS__CLUSTER__LEVEL_MAX", "2");
-    });
-    cluster.ready().await;
-    cluster.register(1, 2).await;
-    aegis_files::secret::create(&cluster.dir.path().join("a1.pem"), &secret(1).to_pem()).unwrap();
-    run(&cluster, "act delegate a2 --agent a1 --key ~/a1.pem");
-    run(&cluster, "snapshot save ~/old.snapshot");
-    cluster.stop(1).await;
-    cluster.start_node(1);
-    cluster.ready().await;
-    eventually("the level rises", || async {
-        cluster.cli(&["cluster", "level", "raise"]);
-        (cluster.status(1).await?["level"]["number"].as_u64()? >= 3).then_some(())
-    })
-    .await;
-    run(&cluster, "act delegate a2 --until 2090-01-01T00:00:00Z --agent a1 --key ~/a1.pem");
-    let [repeated, _] = restore(&mut cluster, "~/lost").await;
-    assert_eq!(repeated, ["delegation (all) of a1 to a2"]);
 }

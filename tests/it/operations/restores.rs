@@ -37,15 +37,12 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     let by = ["--registrar-key", registrar.as_str()];
     let add = ["agent", "add-key", "b", "--new-key", &phone];
     four.ok(&[&add[..], &by].concat());
-    four.ok(&["act", "appoint-operator", "c"]);
+    four.ok(&["agent", "appoint-operator", "c"]);
     let token = four.path("reader.token");
-    four.ok(&["token", "issue", "--role", "reader", "--out", &token]);
+    four.ok(&["token", "create", "--role", "reader", "--out", &token]);
     let c = four.path("c.pem");
-    let act = |words: &[&str]| {
-        let by = ["act", "--agent", "c", "--key", &c];
-        four.ok(&[&by[..], words].concat())
-    };
-    act(&["delegate", "b"]);
+    let act = |words: &[&str]| four.ok(&[words, &["--agent", "c", "--key", &c]].concat());
+    act(&["delegation", "create", "b"]);
     let (kept, _) = four.decide("Before");
     let register = ["agent", "register", "d", "--type", "human", "--key", &dora];
     four.ok(&[&register[..], &by].concat());
@@ -64,11 +61,11 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     for id in ["kim", "late"] {
         for_invitations(&["revoke", id]);
     }
-    four.ok(&[&["agent", "end-key", "b", &lost_phone][..], &by].concat());
+    four.ok(&[&["agent", "revoke-key", "b", &lost_phone][..], &by].concat());
     four.ok(&[&["agent", "remove", "d"][..], &by].concat());
-    four.ok(&["act", "dismiss-operator", "c"]);
-    four.ok(&["token", "end", "tok_1"]);
-    act(&["revoke"]);
+    four.ok(&["agent", "dismiss-operator", "c"]);
+    four.ok(&["token", "revoke", "tok_1"]);
+    act(&["delegation", "revoke"]);
     let (lost, _) = four.decide("After the backup");
 
     // The data folder of one node is left, although the node does not return, and the keys of three seats.
@@ -108,7 +105,7 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     assert!(!vote_of("b", &phone, open.trim()), "the key of the lost phone can still vote");
     assert!(!vote_of("d", &dora, open.trim()), "the removed agent d can still vote");
     assert!(vote_of("b", &four.path("b.pem"), open.trim()));
-    let delegations = four.ok(&["act", "delegations", "--from", "c"]);
+    let delegations = four.ok(&["delegation", "list", "--from", "c"]);
     assert!(!delegations.contains("all"), "{delegations}");
     let tokens = four.ask(&["-o", "json", "token", "list"]).unwrap();
     assert!(tokens["tokens"][0]["ended_at"].is_string(), "{tokens}");
@@ -147,14 +144,14 @@ async fn an_export_of_the_audit_log_shows_what_was_ended() {
     let path = |name: &str| cluster.dir.path().join(name).to_str().unwrap().to_owned();
     let (first, second) = (path("first.token"), path("second.token"));
     for token in [&first, &second] {
-        cluster.cli_ok(&["token", "issue", "--role", "reader", "--out", token]);
+        cluster.cli_ok(&["token", "create", "--role", "reader", "--out", token]);
     }
     cluster.cli_ok(&["propose", "--title", "A mistake"]);
     let (snapshot, export) = (path("snapshot"), path("audit.ndjson"));
     cluster.cli_ok(&["snapshot", "save", &snapshot]);
     cluster.cli_ok(&["agent", "remove", "a2"]);
     cluster.cli_ok(&["proposals", "cancel", "prop_1"]);
-    cluster.cli_ok(&["token", "end", "tok_2"]);
+    cluster.cli_ok(&["token", "revoke", "tok_2"]);
     cluster.cli_ok(&["audit", "export", "--out", &export]);
     let (operator, host) = (path("c/operator"), cluster.ip(1).to_string());
     cluster.kill(1);

@@ -1,6 +1,6 @@
 //! Upgrades: two versions in one cluster, under a load of signed votes.
 //!
-//! `make upgrade-test FROM=<commit>` provides the older binary. Without one, this binary is limited to level 1, which
+//! `make upgrade-test FROM=<commit>` provides the older binary. Without one, this binary is limited to level 9, which
 //! has the same effect on what the nodes write and send.
 
 use std::path::PathBuf;
@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 
 use crate::extensions::approvals::{Gate, script};
 use crate::support::cluster::{Cluster, bin, eventually};
+use crate::support::doctor::finding;
 use crate::support::four::Four;
 use crate::support::load::{OnFailure, VoteLoad, assert_nothing_lost};
 
@@ -22,19 +23,10 @@ pub fn older_binary() -> Option<PathBuf> {
 fn start_older(cluster: &mut Cluster, id: u64) {
     match older_binary() {
         Some(binary) => cluster.start_binary(id, &binary, |_| {}),
-        None => cluster.start_with(id, knows_level_one),
+        None => cluster.start_with(id, |command| {
+            command.env("AEGIS__CLUSTER__LEVEL", "9").env("AEGIS__CLUSTER__LEVEL_MAX", "9");
+        }),
     }
-}
-
-fn knows_level_one(command: &mut Command) {
-    command.env("AEGIS__CLUSTER__LEVEL", "1").env("AEGIS__CLUSTER__LEVEL_MAX", "1");
-}
-
-/// Starts a node with this binary, which supports levels up to the one after the older version's.
-fn start_newer(cluster: &mut Cluster, id: u64, level_max: u64) {
-    cluster.start_with(id, |command| {
-        command.env("AEGIS__CLUSTER__LEVEL", "1").env("AEGIS__CLUSTER__LEVEL_MAX", level_max.to_string());
-    });
 }
 
 /// The field `level` of `/status`.
@@ -61,10 +53,8 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
         start_older(&mut cluster, id);
     }
     cluster.ready().await;
-    // Released version 7496736 does not know levels, which means level 1.
-    let before = level(&cluster, 1).await;
-    let before = before.and_then(|level| level["number"].as_u64()).unwrap_or(1);
-    let next = before + 1;
+    let (before, next) = (9, 10);
+    level_is(&cluster, 1, "the level of the older version", |level| level["number"] == before).await;
     cluster.attest(400).await;
     let mut ballots = Vec::new();
     for number in 1..=10 {
@@ -76,7 +66,7 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
 
     for id in cluster.ids() {
         cluster.stop(id).await;
-        start_newer(&mut cluster, id, next);
+        cluster.start_node(id);
         cluster.node_ready(id).await;
         if id == 2 {
             cluster.stop(id).await;
@@ -97,7 +87,7 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
         assert!(stderr.contains("node 2 has an older version"), "{stderr}");
     }
     cluster.stop(2).await;
-    start_newer(&mut cluster, 2, next);
+    cluster.start_node(2);
     cluster.node_ready(2).await;
     level_is(&cluster, 1, "that it rises", |level| {
         level["kept_back"] == json!([]) && level["rises_in_s"].as_u64() > Some(500)
@@ -119,12 +109,6 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
     assert_nothing_lost(&cluster, 1, &outcome, &ballots).await;
     cluster.assert_states_agree().await;
     cluster.assert_nobody_is_convicted().await;
-    if next == 2 {
-        let status = cluster.cli_ok(&["status"]);
-        assert!(status.contains("aegis policy upgrade"), "{status}");
-        let proposed = cluster.cli_ok(&["policy", "upgrade", "--open"]);
-        assert!(proposed.contains("voting: standard, significant"), "{proposed}");
-    }
 
     // Now there is no way back: the older version reports this, and stops.
     cluster.stop(3).await;
@@ -133,20 +117,67 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "only version 0.7.0 holds a cluster at level 8; `make upgrade-test` runs it"]
+async fn a_cluster_that_is_held_at_level_8_is_upgraded_after_a_raise() {
+    let binary = older_binary().unwrap();
+    let mut cluster = Cluster::init_with_committee_by(&binary);
+    for id in cluster.ids() {
+        cluster.start_binary(id, &binary, |command| {
+            command.env("AEGIS__CLUSTER__LEVEL", "8");
+        });
+    }
+    cluster.ready().await;
+    cluster.cli_ok(&["cluster", "level", "hold"]);
+    cluster.attest(400).await;
+    let mut ballots = Vec::new();
+    for number in 1..=10 {
+        ballots.push(cluster.propose(1, &format!("Number {number}")).await);
+    }
+    let load = VoteLoad::start(&cluster, &ballots, 399, 2, OnFailure::Repeat);
+    load.reached(20).await;
+
+    // An operator who has not read the changelog is told the step.
+    cluster.lead(1).await;
+    cluster.stop(2).await;
+    cluster.start_node(2);
+    let alarm = cluster.raises(2, "level_not_served").await;
+    assert!(alarm.contains("`aegis cluster level release`"), "{alarm}");
+    assert_eq!(cluster.get_root(2, "/readyz").await.0, 503);
+    assert_eq!(cluster.get(2, "/proposals").await.1["code"], "level_not_served");
+    finding(&cluster, "level_not_served").await;
+    let backup = cluster.dir.path().join("held.aegis");
+    cluster.cli_ok(&["--endpoint", &cluster.root(2), "snapshot", "save", backup.to_str().unwrap()]);
+    for step in ["release", "raise"] {
+        cluster.cli_ok(&["--endpoint", &cluster.root(2), "cluster", "level", step]);
+    }
+    cluster.node_ready(2).await;
+
+    for id in [1, 3, 4] {
+        cluster.stop(id).await;
+        cluster.start_node(id);
+        cluster.node_ready(id).await;
+    }
+    let outcome = load.stop_after(100).await;
+    assert_nothing_lost(&cluster, 1, &outcome, &ballots).await;
+    cluster.assert_states_agree().await;
+    cluster.assert_nobody_is_convicted().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_unreachable_member_delays_the_level_until_an_operator_decides() {
     let mut cluster = Cluster::init(5);
-    let at_level_one = |command: &mut Command| {
-        command.env("AEGIS__CLUSTER__LEVEL", "1");
+    let at_level_nine = |command: &mut Command| {
+        command.env("AEGIS__CLUSTER__LEVEL", "9");
     };
     for id in 1..=4 {
-        cluster.start_with(id, at_level_one);
+        cluster.start_with(id, at_level_nine);
     }
     cluster.ready().await;
     cluster.register(1, 3).await;
     cluster.propose(1, "Before").await;
     for id in [1, 4] {
         level_is(&cluster, id, "who is away", |level| {
-            level["number"] == 1 && level["kept_back"] == keeps_back(5, "silent")
+            level["number"] == 9 && level["kept_back"] == keeps_back(5, "silent")
         })
         .await;
     }
@@ -154,8 +185,8 @@ async fn an_unreachable_member_delays_the_level_until_an_operator_decides() {
     assert!(shown.contains("node 5 does not answer"), "{shown}");
     assert!(!cluster.cli(&["cluster", "level", "raise"]).status.success());
     let shown = cluster.cli_ok(&["cluster", "level", "raise", "--without", "5"]);
-    assert!(shown.contains("level      2"), "{shown}");
-    cluster.start_with(5, at_level_one);
+    assert!(shown.contains("level      10"), "{shown}");
+    cluster.start_with(5, at_level_nine);
     cluster.node_ready(5).await;
     cluster.assert_states_agree().await;
 }
@@ -175,11 +206,6 @@ fn run_older(four: &Four, words: &[&str]) -> String {
     let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(output.status.success(), "{words:?}: {stderr}");
     String::from_utf8(output.stdout).unwrap()
-}
-
-fn older_version_has(four: &Four, command: &[&str]) -> bool {
-    let help = older_command(four, command).arg("--help").output();
-    help.unwrap().status.success()
 }
 
 async fn at_the_newest_level() -> Four {
@@ -220,28 +246,18 @@ async fn older_commands_work_with_a_cluster_at_the_newest_level() {
     run(&["proposals", "bundle", proposal, "--out", "bundle"]);
     let genesis = ["--genesis", "c/genesis.json"];
     run(&[&["verify", "certificate"][..], &genesis].concat());
-
-    // Released version 7496736 has no approvals, and counts only with the rules of level 1.
-    if !older_version_has(&four, &["gate"]) {
-        return;
-    }
     run(&[&["verify", "--bundle", "bundle"][..], &genesis].concat());
     gate_with_older(&four, &["--need", "2", "--of", "b,c"]);
-    if older_version_has(&four, &["act", "set-approval-rule"]) {
-        run(&["space", "group", "ops", "b", "c"]);
-        run(&["act", "set-approval-rule", "deploy", "ops", "2"]);
-        gate_with_older(&four, &["--rule", "deploy"]);
-    }
+    run(&["space", "group", "ops", "b", "c"]);
+    run(&["approval", "set-rule", "deploy", "ops", "2"]);
+    gate_with_older(&four, &["--rule", "deploy"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn older_commands_take_part_in_a_secret_vote_at_the_newest_level() {
     let four = at_the_newest_level().await;
-    if !older_version_has(&four, &["act", "allow-secret-votes"]) {
-        return;
-    }
     let run = |words: &[&str]| run_older(&four, words);
-    run(&["act", "allow-secret-votes"]);
+    run(&["policy", "allow-secret-votes"]);
     for agent in ["d", "e"] {
         let key = format!("{agent}.pem");
         run(&["keygen", &key]);

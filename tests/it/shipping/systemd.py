@@ -124,7 +124,7 @@ def check() -> None:
 
     secrets = Path("/run/secrets")
     secrets.mkdir()
-    run("aegis", "token", "issue", "--role", "operator", "--name", "backups", "--out", secrets / "backups.token")
+    run("aegis", "token", "create", "--role", "operator", "--name", "backups", "--out", secrets / "backups.token")
     run("cp", cluster / "ca.pem", secrets)
     # The operator sets the paths of the credentials and the cluster's address.
     settings("aegis-backup.service", (

@@ -531,7 +531,7 @@ impl Cluster {
         policy["implementation_delay_s"] = json!(0);
         let file = self.dir.path().join("at-once.json");
         std::fs::write(&file, policy.to_string()).unwrap();
-        self.cli_ok(&["act", "install-policy", file.to_str().unwrap()]);
+        self.cli_ok(&["policy", "install", file.to_str().unwrap()]);
     }
 
     /// Registers agents `a1` to `a<count>`, each with the key of its number.

@@ -1,7 +1,6 @@
 //! A private space with members.
 
 use aegis_crypto::claims::VoteClaims;
-use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::support::client::ServerReply;
@@ -21,7 +20,6 @@ impl BoardClient {
     }
 
     pub async fn within(world: ApiWorld) -> Self {
-        world.at_least(Level::Two);
         let create = json!({"space": "board", "public": false});
         world.admin("/spaces", &create).await.done();
         let spaces = world.get("/spaces").token(ADMIN).send().await.ok(200);

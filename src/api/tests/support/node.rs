@@ -308,6 +308,10 @@ impl Backend for TestNode {
         LedgerTime(self.now.load(Ordering::SeqCst))
     }
 
+    fn level(&self) -> Level {
+        query::core(&self.state.lock().unwrap().tables).unwrap().level
+    }
+
     fn applied_index(&self) -> LogIndex {
         LogIndex(self.index())
     }
@@ -336,7 +340,7 @@ impl Backend for TestNode {
         let panic = self.faults.lock().unwrap().panic;
         assert!(!panic, "the test has requested this panic");
         let index = LogIndex(self.index());
-        let level = query::core(&self.state.lock().unwrap().tables).unwrap().level;
+        let level = self.level();
         NodeStatus {
             id: NodeNumber(1),
             name: "n1".to_owned(),

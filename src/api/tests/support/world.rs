@@ -48,24 +48,19 @@ impl ApiWorld {
     }
 
     pub async fn with_settings(set: impl FnOnce(&mut ApiSettings)) -> Self {
-        Self::begin(level_under_test(), 0, set).await
-    }
-
-    /// A world for the test of a rule that only some levels have.
-    pub async fn at(level: Level) -> Self {
-        Self::begin(level, 0, |_| ()).await
+        Self::begin(Level::LATEST, 0, set).await
     }
 
     /// A world with a committee of this many seats, and with this many agents.
     pub async fn with_committee(seats: u32, agents: u32) -> Self {
-        let world = Self::begin(level_under_test(), seats, |_| ()).await;
+        let world = Self::begin(Level::LATEST, seats, |_| ()).await;
         world.register(agents);
         world
     }
 
     pub async fn begin(level: Level, seats: u32, set: impl FnOnce(&mut ApiSettings)) -> Self {
         let world = Self::over(TestNode::new(genesis_with(seats)), set).await;
-        world.at_least(level);
+        world.raise(level);
         world
     }
 
@@ -114,7 +109,7 @@ impl ApiWorld {
     }
 
     /// Raises the cluster to this level, unless it has a higher one.
-    pub fn at_least(&self, level: Level) {
+    pub fn raise(&self, level: Level) {
         assert_eq!(self.node.apply(raising(level)).outcome, Ok(Receipt::Done));
     }
 
@@ -374,7 +369,6 @@ pub async fn contradicting(world: &ApiWorld, voter: u32, proposal: &str, choices
 /// A world in which `a1` asks `a2` for the approval `prop_1`.
 pub async fn with_an_approval() -> ApiWorld {
     let world = ApiWorld::with_committee(4, 2).await;
-    world.at_least(Level::Two);
     let mut document = json!({
         "type": "approval", "title": "Deploy", "description": "", "electorate": ["a2"], "quorum": "1/1",
         "content": {"requester": "a1", "run_sha256": Digest::of("drawn"), "action": {}},

@@ -286,18 +286,11 @@ impl<'e> Exporter<'e> {
     async fn save_votes(&mut self, no: ProposalNo) -> Result<LineCounts, Failure> {
         let (name, list) = (of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no).with("limit", PAGE));
         let mut lacks_keys = false;
-        let mut check = |vote: &VoteEntry| {
+        let check = |vote: &VoteEntry| {
             lacks_keys |= !check_ballot(vote, &self.trust.genesis)? && !vote.hidden;
             Ok(())
         };
-        let with_keys = list.clone().with("keys", true);
-        let saved = match self.merge_list(with_keys, &name, RecordKind::VOTE, &mut check).await {
-            // An older node has no such parameter.
-            Err(failure) if failure.problem().is_some_and(|it| it["code"] == "invalid_query") => {
-                self.merge_list(list, &name, RecordKind::VOTE, check).await?
-            }
-            saved => saved?,
-        };
+        let saved = self.merge_list(list.with("keys", true), &name, RecordKind::VOTE, check).await?;
         self.counts.without_keys += u64::from(lacks_keys);
         self.counts.lost_ballots += saved.lost;
         Ok(saved)

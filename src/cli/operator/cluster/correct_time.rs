@@ -129,8 +129,5 @@ async fn closed_since(client: &Client, moment: Timestamp, correction: Option<u64
 
 async fn ledger_time(client: &Client) -> Result<LedgerTime, Failure> {
     let status = client.linearizable_status().await?;
-    let time = status.ledger_time.ok_or_else(|| {
-        Failure::say(Exit::NotFound, "the node runs an older version, which does not report ledger time")
-    })?;
-    Ok(time.0)
+    Ok(status.ledger_time.ok_or_else(|| Failure::say(Exit::Failed, "the node does not report ledger time"))?.0)
 }

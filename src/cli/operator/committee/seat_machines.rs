@@ -158,15 +158,8 @@ impl<'a> SeatMachines<'a> {
 
     /// Lets the machine make a key, and records it in the operator's folder.
     pub(super) fn new_key(&self, context: &mut Context<'_>, machine: &SeatMachine) -> Result<Jwk, Failure> {
-        let made = require_all(context, slice::from_ref(&machine.remote), |remote, patience| {
-            match remote.ask("seat-key", patience)? {
-                Err(reason) if reason.contains("unrecognized subcommand") => {
-                    Err(Failure::say(Exit::Failed, format_args!("{remote} has an older version of aegis"))
-                        .advise("upgrade it, and restart its node"))
-                }
-                answer => Ok(answer),
-            }
-        });
+        let made =
+            require_all(context, slice::from_ref(&machine.remote), |remote, patience| remote.ask("seat-key", patience));
         let key = made?.remove(0);
         self.folder.remember(&[], &[(machine.member.id.0, key)])?;
         Ok(key)

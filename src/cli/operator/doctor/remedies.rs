@@ -62,7 +62,7 @@ impl OperatorShell {
     pub(crate) fn command(&self, line: &str) -> String {
         let dir = self.dir.as_deref().unwrap_or(RemedyCommand::DIR);
         if let Some(rest) = line.strip_prefix("aegis init ") {
-            // The alarms of older nodes name no folder.
+            // A node does not know the operator's folder.
             let unknown = format!("--dir {} ", RemedyCommand::DIR);
             let rest = rest.strip_prefix(&unknown).unwrap_or(rest);
             return format!("aegis init --dir {dir} {rest}");

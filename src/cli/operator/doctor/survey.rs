@@ -160,7 +160,7 @@ async fn outsiders(client: &Client, cluster: &ClusterStatus) -> Vec<(String, Clu
 }
 
 async fn relayed(client: &Client) -> Vec<NodeReading> {
-    // An older node does not have this route. The diagnosis then has to do without these readings.
+    // The node may not answer. The diagnosis then has to do without these readings.
     let readings = client.readings().await;
     readings.map(|readings| readings.value.nodes).unwrap_or_default()
 }

@@ -219,7 +219,7 @@ fn take_settings(
     node: &mut NodePlan,
 ) -> Result<TakenSettings, Failure> {
     let unknown_because = match running {
-        Ok(_) => "the nodes run an older version, or do not accept an operator's token from this machine",
+        Ok(_) => "the nodes do not accept an operator's token from this machine",
         Err(NotAsked::TokenRefused) => "the nodes refuse the token",
         Err(NotAsked::NoAnswer) => "no node answers",
     };

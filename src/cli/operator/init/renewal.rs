@@ -154,7 +154,7 @@ fn survey_all<'a>(
             Exit::Failed,
             format_args!("node {id} does not say which authority it trusts; nothing was changed"),
         )
-        .advise("upgrade its machine, or leave out --through")),
+        .advise("renew its certificates first, or leave out --through")),
         None => Ok(machines),
     }
 }

@@ -9,7 +9,7 @@ use std::thread;
 use std::time::Duration;
 
 use aegis_answers::quoted;
-use aegis_offline::folder::{FolderState, NodeKeys, pack};
+use aegis_offline::folder::{FolderState, pack};
 use aegis_offline::{ByteProgress, CountedBytes};
 use serde::de::DeserializeOwned;
 
@@ -49,7 +49,7 @@ impl RemoteFolder {
     }
 
     pub(crate) fn line(&self, command: &str) -> String {
-        // The machine may have a released version, or allow only the released command line.
+        // The machine may allow only this command line.
         [&self.prefix, "aegis", "folder", command].join(" ")
     }
 
@@ -101,16 +101,7 @@ impl RemoteFolder {
     }
 
     pub(crate) fn state(&self, patience: Duration) -> RemoteAnswer<FolderState> {
-        match self.ask("state", patience)? {
-            // Version 0.5 can tell only of an empty folder.
-            Err(reason) if reason.contains("unrecognized subcommand") => {
-                Ok(self.ask("keys", patience)?.and_then(|keys: NodeKeys| match keys.member {
-                    None => Ok(FolderState::default()),
-                    Some(_) => Err("it has a node, and an older version of aegis".to_owned()),
-                }))
-            }
-            answer => Ok(answer),
-        }
+        self.ask("state", patience)
     }
 
     /// Gives a folder to a command as a tar stream, and returns its answer.

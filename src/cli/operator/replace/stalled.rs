@@ -46,7 +46,7 @@ pub(super) async fn explain(
         };
         return fail(format!("node {new} has not answered the leader for {seconds} s: {reason}"));
     }
-    // An older node does not have this route. Only its own alarms are known then.
+    // Without these readings, only the alarms in the two statuses are known.
     let readings = client.readings().await.map(|it| it.value.nodes).unwrap_or_default();
     let of = |id: Option<NodeNumber>| {
         readings.iter().filter(move |it| Some(NodeNumber(it.id)) == id).flat_map(|it| &it.alarms)

@@ -51,7 +51,7 @@ impl OpenedBackup {
         let write = |to: &mut dyn Write| back_up_folder(&store_folder(path), genesis, to).map_err(Failure::failed);
         let end = StoredData::read(&store_folder(path), genesis).map_err(Failure::failed)?.log_end;
         Ok(Self {
-            unconfirmed: end.map(|it| it.writes).unwrap_or_default(),
+            unconfirmed: end.writes,
             config: Some(node.join(CONFIG)).filter(|file| file.exists()),
             ..Self::of_node(console, scratch, name, write)?
         })

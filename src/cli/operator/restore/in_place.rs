@@ -141,7 +141,6 @@ fn make_plan(
         ));
     }
     for node in nodes {
-        sources.level_max = sources.level_max.min(node.config.known_level());
         old.restores = old.restores.max(node.last_restore().map_err(Failure::failed)?);
     }
     let genesis = nodes[0].genesis().map_err(Failure::failed)?;

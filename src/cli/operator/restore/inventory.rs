@@ -144,15 +144,12 @@ impl Inventory {
 
     /// Returns true if a leader of a later term has replaced writes that `found` has only in its log. They were never acknowledged.
     pub(super) fn is_tail_overwritten(&mut self, console: &mut Console, found: &FoundData) -> bool {
-        let (position, Some(end)) =
-            (found.data.position, found.data.log_end.as_ref().filter(|it| !it.writes.is_empty()))
-        else {
+        let (position, end) = (found.data.position, &found.data.log_end);
+        if end.writes.is_empty() {
             return false;
-        };
-        let is_later = |it: &FoundData| {
-            it.data.position.incarnation == position.incarnation
-                && it.data.log_end.as_ref().is_some_and(|it| it.term > end.term)
-        };
+        }
+        let is_later =
+            |it: &FoundData| it.data.position.incarnation == position.incarnation && it.data.log_end.term > end.term;
         let marks = end.head.into_iter().collect();
         // Data that cannot be fetched shows nothing, and is reported when the losses are collected.
         self.data(position.cluster_id).into_iter().filter(is_later).any(|later| {

@@ -45,10 +45,7 @@ impl OldData {
             Vec::from_iter(inventory.data(sources.backup.summary.cluster_id).into_iter().filter(|it| it.site == *site));
         let listed = replaced.map_or(&[][..], |it| &it.old_data);
         let unknown = Vec::from_iter(listed.iter().filter(|dir| found.iter().all(|it| it.data.dir != **dir)));
-        // An older version does not say where it has moved the data.
-        let moved_to = replaced
-            .and_then(|it| it.moved_to.as_ref())
-            .or_else(|| unknown.first().copied().filter(|_| unknown.len() == 1));
+        let moved_to = replaced.and_then(|it| it.moved_to.as_ref());
         let old = |dir: &PathBuf, found: Option<&FoundData>| {
             let compared = found.and_then(|found| result.inventory.iter().find(|it| it.name == found.name()));
             let of_source = found.filter(|it| it.name() == sources.backup.name).map(|_| 0);

@@ -81,7 +81,7 @@ pub(super) fn left_behind_text(old: &[SavedMember], restored: &RestoreResult) ->
     let limit = if restored.ended_incarnations.is_empty() {
         "They cannot learn of this restore"
     } else {
-        "They stop only if they reach a restored node, and an older version does not"
+        "They stop only if they reach a restored node"
     };
     let warning = "These old nodes must never start again, or they can go on deciding by themselves";
     (!old.is_empty()).then(|| format!("\n{warning}. {limit}:\n{}", members_text(old)))

@@ -77,11 +77,8 @@ impl NodeSite {
                 .receive(&format!("backup {}{}", data.position.index, if with_log { " --with-log" } else { "" }), to),
         })?;
         if (opened.summary.cluster_id, opened.summary.index) == (data.position.cluster_id, index) {
-            let end = data.log_end.iter().filter(|_| with_log);
-            Ok(OpenedBackup {
-                unconfirmed: end.flat_map(|it| &it.writes).map(|it| plain(it).to_string()).collect(),
-                ..opened
-            })
+            let writes = data.log_end.writes.iter().filter(|_| with_log);
+            Ok(OpenedBackup { unconfirmed: writes.map(|it| plain(it).to_string()).collect(), ..opened })
         } else {
             Err(Failure::say(Exit::Negative, format_args!("{} has sent other data than it had announced", opened.name)))
         }

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::{fs, iter};
 
 use aegis_files::secret;
-use aegis_ledger::{Genesis, LearnerRecord, Level};
+use aegis_ledger::{Genesis, LearnerRecord};
 use aegis_offline::folder::{ClusterFolder, Register};
 use aegis_offline::{
     NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary, UnbelievedSource, position_of,
@@ -52,8 +52,6 @@ pub(super) struct RestoreSources {
     pub(super) members: Vec<SavedMember>,
     /// The summaries of all newer data, apart from an export of the audit log.
     pub(super) later: Vec<SnapshotSummary>,
-    /// The highest level that all nodes accept.
-    pub(super) level_max: Level,
     pub(super) roles: Vec<(u64, LearnerRecord)>,
     newer: Vec<NewerSource>,
     unbelieved: Vec<UnbelievedSource>,
@@ -77,7 +75,6 @@ impl RestoreSources {
         let mut sources = Self {
             members: backup.summary.members.clone(),
             later: Vec::new(),
-            level_max: Level::LATEST,
             newer: Vec::new(),
             unbelieved: Vec::new(),
             survivor: None,
@@ -252,7 +249,6 @@ impl RestoreSources {
             files: self.files(),
             genesis,
             members,
-            known: self.level_max,
             newer: &self.newer,
             unbelieved: &self.unbelieved,
             roles: &self.roles,

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_config::SettingsReport;
-use aegis_ledger::Level;
 use aegis_offline::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
 use aegis_offline::{SavedMember, StoredData, restores_before};
 use jiff::Timestamp;
@@ -134,8 +133,6 @@ fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> 
         );
         return Err(Failure::say(Exit::Failed, what));
     }
-    let level_max = Level::reported(node.level_max);
-    sources.level_max = sources.level_max.min(level_max);
     if node.is_running {
         old.warnings.push(format!("node {} runs, so its data was not compared. Stop it before a restore.", node.id));
     }

@@ -6,7 +6,7 @@ use std::io::ErrorKind;
 use std::path::Path;
 
 use aegis_answers::erasures::{self, Erasure, ErasureStatus};
-use aegis_client::{Client, ClientError};
+use aegis_client::Client;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
 use aegis_offline::{deleted_drafts, erased_texts, merge_deletion_lists};
@@ -33,11 +33,7 @@ pub(super) async fn save_erasures(client: &Client, source: &SnapshotSource, back
     if source.is_stale {
         return Ok(String::new());
     }
-    let orders = match client.fetch_all(&erasures::LIST.target().largest_pages()).await {
-        // An older node has no such orders.
-        Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),
-        orders => orders?,
-    };
+    let orders = client.fetch_all(&erasures::LIST.target().largest_pages()).await?;
     let list = backup.with_file_name(erased_texts(source.status.cluster_id));
     let mut known = BTreeSet::from_iter(orders.iter().filter_map(|it| erased_subject(it.get())));
     // A restored cluster forgets the orders about what it has lost, but other backups still have that.

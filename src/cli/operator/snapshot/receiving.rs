@@ -57,7 +57,7 @@ impl BackupReceiver<'_> {
     ) -> Result<ReceivedBackup, Failure> {
         let mut file = OneFile::new(FilteredFile::start(&download, self.program, self.patience)?, self.source);
         let mut parts = Vec::new();
-        if let Some(stream) = self.request_drafts(context).await.transpose() {
+        if let Some(stream) = self.request_drafts().await.transpose() {
             let count = context.console.byte_count("drafts");
             let added = file
                 .add(BackupPart::Drafts, async |file| filter::receive(stream?, file, count).await?.digest.map(drop));
@@ -135,22 +135,15 @@ impl BackupReceiver<'_> {
         Ok(content)
     }
 
-    async fn request_drafts(&self, context: &mut Context<'_>) -> Result<Option<AnswerStream>, Failure> {
+    async fn request_drafts(&self) -> Result<Option<AnswerStream>, Failure> {
         if !self.wants_drafts && !self.source.status.has_drafts {
             return Ok(None);
         }
-        let stream = self.source.request_drafts().await?;
-        if stream.is_none() {
-            context.console.warn(format_args!(
-                "{} has an older version without drafts, so only the snapshot is saved",
-                self.source.endpoint
-            ));
-        }
-        Ok(stream)
+        Ok(Some(self.source.request_drafts().await?))
     }
 
     async fn receive_drafts(&self, context: &mut Context<'_>) -> Result<Option<Download>, Failure> {
-        let Some(stream) = self.request_drafts(context).await? else {
+        let Some(stream) = self.request_drafts().await? else {
             return Ok(None);
         };
         // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
@@ -167,9 +160,7 @@ impl BackupReceiver<'_> {
         let source = self.source;
         let settings = ClusterSettings::ask(&self.client.preferring(&source.endpoint), &source.status).await;
         if settings.nodes.is_empty() {
-            context.console.warn(
-                "no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
-            );
+            context.console.warn("no node has reported its settings. Keep a node.toml with the backup.");
         }
         [
             (BackupPart::DeletedDrafts, lists::save_deletions(source, self.file).await),

@@ -1,8 +1,8 @@
 //! Chooses the node that a snapshot comes from, and checks that the snapshot is up to date.
 //!
 //! A linearizable read returns a log index that includes every acknowledged write. A snapshot is fresh if it has reached
-//! this index. The command compares the two itself, because older nodes send their own state whatever they are asked for,
-//! and a load balancer may pass the two requests to different nodes.
+//! this index. The command compares the two itself, because a load balancer may pass the two requests to different
+//! nodes.
 
 use std::time::Duration;
 
@@ -106,9 +106,8 @@ impl SnapshotSource {
         }
     }
 
-    /// Requests the drafts. Returns `None` if the node has an older version, which stores none.
-    pub(super) async fn request_drafts(&self) -> Result<Option<AnswerStream>, ClientError> {
-        unless_unknown(self.node.drafts_backup().await)
+    pub(super) async fn request_drafts(&self) -> Result<AnswerStream, ClientError> {
+        self.node.drafts_backup().await
     }
 
     pub(super) async fn request_deletions(&self) -> Result<AnswerStream, ClientError> {
@@ -117,16 +116,7 @@ impl SnapshotSource {
 
     /// Tells the node that the backup is checked and on disk, which renews the metric behind the alert about backups.
     pub(super) async fn report_saved(&self) -> Result<(), ClientError> {
-        // An older node has no such route, and counts the download instead.
-        unless_unknown(self.node.report_backup().await).map(drop)
-    }
-}
-
-/// Returns `None` if the node does not have the route.
-fn unless_unknown<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
-    match answer {
-        Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(None),
-        answer => answer.map(Some),
+        self.node.report_backup().await.map(drop)
     }
 }
 

@@ -9,12 +9,12 @@ mod booth;
 use std::path::PathBuf;
 
 use aegis_answers::results::ProposalResults;
-use aegis_client::temporary::{self, STILL_REGISTERED};
+use aegis_client::temporary::STILL_REGISTERED;
 use aegis_client::{Client, Registrar};
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::{DEFAULT_SPACE, Level, Method};
+use aegis_ledger::{DEFAULT_SPACE, Method};
 use clap::{Args, ValueEnum};
 use serde_json::json;
 
@@ -87,7 +87,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
     }
     let client = context.client()?;
     check_space(&client)?;
-    check_level(&client, seats).await?;
     let registrar = Registrar::new(&client, key).await?;
     let (console, question) = (&mut context.console, format!("Cast these {voters} ballots?"));
     let asks = election.reading.table.is_some() && console.is_interactive();
@@ -138,21 +137,6 @@ fn check_space(client: &Client) -> Result<(), Failure> {
                 .advise(format_args!("leave out --space and AEGIS_SPACE, or {COUNT_IT}")))
         }
     }
-}
-
-/// Fails if the cluster's level supports no guests, or not so many seats.
-async fn check_level(client: &Client, seats: u32) -> Result<(), Failure> {
-    let level = temporary::level(client).await?;
-    let text = if !Level::reported(level).admits_guests() {
-        format!("the cluster is at level {level}, where imported voters could also vote on other proposals")
-    } else if seats > 1 && !Level::reported(level).has_counting_settings() {
-        format!("the cluster is at level {level}, where a vote has one winner; only --seats 1 can be imported")
-    } else {
-        return Ok(());
-    };
-    Err(Failure::say(Exit::Failed, text).advise(
-        "upgrade every node and run `aegis cluster level raise`, or use `aegis election count`, which needs no cluster",
-    ))
 }
 
 /// Formats the result of the election with the candidates' names.

@@ -84,9 +84,7 @@ fn remains(receipt: &ErasureReceipt) -> Vec<String> {
             .map(|id| format!("stays    {id}, which {agent} wrote; to erase it: aegis erasure erase-proposal {id}")),
     );
     if receipt.keeps_overrides {
-        lines.push(format!(
-            "stays    the reasons for overrides; to erase them, from level 6 on: aegis erasure erase-texts {agent}"
-        ));
+        lines.push(format!("stays    the reasons for overrides; to erase them: aegis erasure erase-texts {agent}"));
     }
     if receipt.truncated {
         lines.push(format!("There may be more proposals; `aegis agent export {agent}` lists all."));

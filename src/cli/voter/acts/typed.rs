@@ -325,66 +325,71 @@ mod tests {
     ];
 
     fn document(typed: &str) -> Result<String, String> {
-        let words = ["aegis", "act"].into_iter().chain(typed.split(' '));
+        let words = ["aegis"].into_iter().chain(typed.split(' '));
         let line = crate::line::read(words.map(Into::into).collect()).map_err(|error| error.to_string())?;
         let CliCommand::Act(typed) = line.command else { panic!("{typed} is no act") };
         Ok(typed.act().map_err(|error| error.to_string())?.document())
     }
 
-    /// All these command lines work with released versions.
     #[test]
-    fn command_lines_of_released_versions_keep_their_meaning() {
+    fn command_lines_become_the_documents_that_are_signed() {
         for (typed, expected) in [
-            ("delegate ben --scope category:critical", r#"{"delegate":{"scope":"category:critical","to":"ben"}}"#),
-            ("delegate ben", r#"{"delegate":{"scope":"all","to":"ben"}}"#),
-            ("revoke", r#"{"revoke":{"scope":"all"}}"#),
-            ("appeal prop_7 unheard", r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#),
-            ("review prop_7 sound", r#"{"review_appeal":{"findings":"sound","proposal":"prop_7"}}"#),
-            ("hear prop_7 much", r#"{"hear_appeal":{"minutes":"much","proposal":"prop_7"}}"#),
-            ("decide prop_7 --revote new", r#"{"decide_appeal":{"proposal":"prop_7","reason":"new","revote":true}}"#),
-            ("rule prop_7 weak", r#"{"rule":{"approve":false,"proposal":"prop_7","reason":"weak"}}"#),
-            ("resume prop_7", r#"{"resume":{"proposal":"prop_7"}}"#),
             (
-                "report prop_7 --ineffective late",
+                "delegation create ben --scope category:critical",
+                r#"{"delegate":{"scope":"category:critical","to":"ben"}}"#,
+            ),
+            ("delegation create ben", r#"{"delegate":{"scope":"all","to":"ben"}}"#),
+            ("delegation revoke", r#"{"revoke":{"scope":"all"}}"#),
+            ("proposal appeal create prop_7 unheard", r#"{"appeal":{"grounds":"unheard","proposal":"prop_7"}}"#),
+            ("proposal appeal review prop_7 sound", r#"{"review_appeal":{"findings":"sound","proposal":"prop_7"}}"#),
+            ("proposal appeal hear prop_7 much", r#"{"hear_appeal":{"minutes":"much","proposal":"prop_7"}}"#),
+            (
+                "proposal appeal decide prop_7 --revote new",
+                r#"{"decide_appeal":{"proposal":"prop_7","reason":"new","revote":true}}"#,
+            ),
+            ("proposal arbitrate prop_7 weak", r#"{"rule":{"approve":false,"proposal":"prop_7","reason":"weak"}}"#),
+            ("proposal resume prop_7", r#"{"resume":{"proposal":"prop_7"}}"#),
+            (
+                "proposal report prop_7 --ineffective late",
                 r#"{"report_effect":{"effective":false,"proposal":"prop_7","report":"late"}}"#,
             ),
-            ("verify prop_7", r#"{"verify_outcome":{"proposal":"prop_7","right":true}}"#),
+            ("proposal confirm-outcome prop_7", r#"{"verify_outcome":{"proposal":"prop_7","right":true}}"#),
             (
-                "judge prop_7 ann --severe",
+                "analysis judge prop_7 ann --severe",
                 r#"{"judge":{"agent":"ann","misbehaved":true,"proposal":"prop_7","severe":true}}"#,
             ),
             (
-                "detect prop_7 ann 0.8333333333333334",
+                "analysis detect prop_7 ann 0.8333333333333334",
                 r#"{"analyse":{"agent":"ann","proposal":"prop_7","round":1,"score":0.833333333}}"#,
             ),
-            ("reset-reputations", r#"{"reset_reputations":{}}"#),
+            ("agent reset-reputations", r#"{"reset_reputations":{}}"#),
         ] {
             assert_eq!(document(typed).as_deref(), Ok(expected), "{typed}");
         }
-        let stake = document("stake ann 70").unwrap();
+        let stake = document("agent report-stake ann 70").unwrap();
         assert!(stake.contains(r#""units":70"#), "{stake}");
     }
 
     #[test]
     fn a_delegation_with_an_end_is_an_act_of_its_own() {
-        let typed = "delegate ben --until 2027-01-04T09:00+01:00 --scope type:decision";
+        let typed = "delegation create ben --until 2027-01-04T09:00+01:00 --scope type:decision";
         let expected = r#"{"delegate_until":{"scope":"type:decision","to":"ben","until":"2027-01-04T08:00:00.000Z"}}"#;
         assert_eq!(document(typed).as_deref(), Ok(expected));
-        assert!(document("delegate ben --until soon").is_err());
+        assert!(document("delegation create ben --until soon").is_err());
     }
 
     #[test]
     fn tiers_are_typed_as_amounts_with_their_needs() {
-        let typed = "set-tiers spending content.amount --over 1000=significant,50000=critical+10% --window 30d";
+        let typed = "policy set-tiers spending content.amount --over 1000=significant,50000=critical+10% --window 30d";
         let expected = r#"{"set_tiers":{"field":"content.amount","name":"spending","over":[
             {"absent":null,"category":"significant","need":null,"over":1000},
             {"absent":0.1,"category":"critical","need":null,"over":50000}],"rule":null,"window_s":2592000}}"#;
         assert_eq!(document(typed), Ok(expected.split_whitespace().collect()));
-        let typed = "set-tiers payments content.action.amount --rule pay --over 500=2";
+        let typed = "policy set-tiers payments content.action.amount --rule pay --over 500=2";
         let found = document(typed).unwrap();
         assert!(found.contains(r#""need":2,"over":500}],"rule":"pay""#), "{found}");
         for over in ["1,000=critical", "1000", "1000=grave", "1000=2+1/10", "1000=critical+2"] {
-            let told = document(&format!("set-tiers spending content.amount --over {over}"));
+            let told = document(&format!("policy set-tiers spending content.amount --over {over}"));
             assert!(told.unwrap_err().contains("1000=significant"), "{over}");
         }
     }
@@ -392,12 +397,12 @@ mod tests {
     #[test]
     fn an_invalid_argument_is_refused_before_anything_is_sent() {
         for (typed, expected) in [
-            ("appeal", "<PROPOSAL>"),
-            ("appeal 7 unheard", "prop_"),
-            ("detect prop_7 ann 2", "2"),
-            ("stake ann many", "many"),
-            ("install-policy x.json --category grave", "standard, significant"),
-            ("install-policy nowhere.json", "nowhere.json"),
+            ("proposal appeal create", "<PROPOSAL>"),
+            ("proposal appeal create 7 unheard", "prop_"),
+            ("analysis detect prop_7 ann 2", "2"),
+            ("agent report-stake ann many", "many"),
+            ("policy install x.json --category grave", "standard, significant"),
+            ("policy install nowhere.json", "nowhere.json"),
             ("correct-time", "correct-time"),
         ] {
             let told = document(typed).unwrap_err();

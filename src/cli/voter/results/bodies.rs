@@ -20,10 +20,7 @@ pub(super) async fn fetch(client: &Client, results: &ProposalResults) -> Result<
         return Ok(Vec::new());
     }
     let votes = match client.votes_of_bodies(results.proposal_id).await {
-        // Older nodes do not have this route.
-        Err(error) if matches!(error.refusal(), Some("not_found" | "ballots_deleted")) => {
-            return Ok(Vec::new());
-        }
+        Err(error) if error.refusal() == Some("ballots_deleted") => return Ok(Vec::new()),
         page => page?.value.votes,
     };
     let named =

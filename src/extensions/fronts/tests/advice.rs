@@ -1,18 +1,12 @@
 //! Advice: what it finds, and what it must not depend on.
 
-use aegis_ledger::{Act, Category, Command, Entry, Level, Ordered, Policy, Principal, Step, acts};
+use aegis_ledger::{Act, Category, Command, Entry, Ordered, Policy, Principal, Step, acts};
 use serde_json::{Value, json};
 
 use crate::support::board::BoardClient;
 use crate::support::world::*;
 
 const DAY_MS: u64 = 86_400_000;
-
-async fn world(agents: u32) -> ApiWorld {
-    let world = ApiWorld::with_agents(agents).await;
-    world.at_least(Level::Four);
-    world
-}
 
 fn pass(world: &ApiWorld, ms: u64) {
     world.node.advance(ms);
@@ -52,7 +46,7 @@ async fn request(world: &ApiWorld, approvers: &[&str], action: Value) -> String 
 
 #[tokio::test]
 async fn a_request_is_compared_with_what_its_own_approvers_have_approved() {
-    let world = world(3).await;
+    let world = ApiWorld::with_agents(3).await;
     let deploy =
         |arguments: Value, machine| json!({"program": "./deploy.sh", "arguments": arguments, "machine": machine});
     let first = request(&world, &["a1", "a2"], deploy(json!(["77e0"]), "ci-1")).await;
@@ -101,7 +95,7 @@ async fn a_request_is_compared_with_what_its_own_approvers_have_approved() {
 
 #[tokio::test]
 async fn copies_that_a_friend_approves_do_not_hide_a_refusal() {
-    let world = world(2).await;
+    let world = ApiWorld::with_agents(2).await;
     let action = json!({"program": "./deploy.sh", "arguments": []});
     let refused = request(&world, &["a1"], action.clone()).await;
     world.cast(1, &refused, "against").await;
@@ -117,7 +111,7 @@ async fn copies_that_a_friend_approves_do_not_hide_a_refusal() {
 
 #[tokio::test]
 async fn calls_of_tools_warn_of_a_new_tool_and_of_nothing_that_is_settled() {
-    let world = world(2).await;
+    let world = ApiWorld::with_agents(2).await;
     let call = |tool: &str, number: u32| json!({"tool": tool, "arguments": {"pull_request": number, "port": number}});
     for answer in ["against", "for"] {
         let earlier = request(&world, &["a1"], call("merge", 12)).await;
@@ -131,7 +125,7 @@ async fn calls_of_tools_warn_of_a_new_tool_and_of_nothing_that_is_settled() {
 
 #[tokio::test]
 async fn a_vote_is_compared_with_earlier_votes_and_their_effects() {
-    let world = world(2).await;
+    let world = ApiWorld::with_agents(2).await;
     let roof = |title, amount: Value, to| json!({"title": title, "description": "", "open": true, "content": {"amount": amount, "to": to}});
     let mut first = roof("New roof for the hall", json!(1500), "Roofers");
     first["metadata"] = json!({"review": {"expect": "No leaks"}});
@@ -182,7 +176,7 @@ async fn a_vote_is_compared_with_earlier_votes_and_their_effects() {
 
 #[tokio::test]
 async fn a_weaker_policy_and_a_rollback_are_warned_of() {
-    let world = world(2).await;
+    let world = ApiWorld::with_agents(2).await;
     let mut policy = serde_json::to_value(Policy::initial(Category::Critical)).unwrap();
     (policy["version"], policy["threshold"], policy["appeal_window_s"]) = (json!(2), json!(0.8), json!(3_600));
     let update =
@@ -209,7 +203,6 @@ async fn a_weaker_policy_and_a_rollback_are_warned_of() {
 /// Plays a history that differs in hidden answers, erased texts and another space. Returns the bytes of some advice.
 async fn advice_beside(answer: &str, erased: &str, elsewhere: &str) -> Vec<String> {
     let board = BoardClient::new().await;
-    board.world.at_least(Level::Four);
     let world = &board.world;
     let roof = json!({"title": "New roof", "content": {"amount": 50}, "open": true});
     let text = json!({"title": erased, "content": {"amount": erased.len(), "to": erased}, "open": true});
@@ -261,7 +254,6 @@ async fn hidden_answers_erased_texts_and_other_spaces_make_no_difference() {
 #[tokio::test]
 async fn a_hidden_result_is_no_precedent_until_it_is_certified() {
     let world = ApiWorld::with_committee(4, 1).await;
-    world.at_least(Level::Four);
     let hidden = json!({"open": true, "metadata": {"aegis": {"results": "at_end"}}});
     let hidden = world.propose_with(hidden).await;
     world.cast(1, &hidden, "against").await;
@@ -293,7 +285,7 @@ async fn only_members_get_advice_in_a_private_space() {
 #[tokio::test]
 async fn forecasts_appear_once_they_have_worked_and_the_outcome_after_ones_vote() {
     // The quorum is 4. A vote with two early voters reaches it, and one with a single early voter does not.
-    let world = world(10).await;
+    let world = ApiWorld::with_agents(10).await;
     let vote = json!({"open": true, "voting_period_s": 100});
     for number in 0..20 {
         let proposal = world.propose_with(vote.clone()).await;

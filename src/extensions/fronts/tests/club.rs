@@ -3,7 +3,7 @@
 use std::io::{Cursor, Read as _};
 
 use aegis_crypto::Certificate;
-use aegis_ledger::{Level, Registration, Statement, Step};
+use aegis_ledger::{Registration, Statement, Step};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
@@ -54,7 +54,6 @@ async fn a_weight_that_does_not_count_is_marked() {
 #[tokio::test]
 async fn a_delegate_sees_for_whom_his_ballot_counts() {
     let world = ApiWorld::with_agents(6).await;
-    world.at_least(Level::Seven);
     for (from, to) in [("a2", "a1"), ("a3", "a1"), ("a4", "a3"), ("a5", "a1")] {
         delegate(&world, from, to).await;
     }
@@ -97,7 +96,6 @@ async fn an_open_vote_says_for_whom_it_waits() {
 #[tokio::test]
 async fn the_last_owner_is_asked_to_name_another() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Seven);
     for (other, is_last) in [("a1", true), ("a2", false)] {
         grant(&world, other, "owner").await;
         for path in ["/members/a1/role?role=member", "/members/a1/remove"] {
@@ -123,7 +121,6 @@ async fn only_the_holder_of_a_key_learns_that_its_member_was_removed() {
 #[tokio::test]
 async fn a_quorum_can_be_a_number_of_people() {
     let world = ApiWorld::with_agents(7).await;
-    world.at_least(Level::Seven);
     grant(&world, "a7", "reader").await;
     for (agent, group) in [("a1", "board"), ("a2", "board"), ("a2", "garden"), ("a3", "garden")] {
         let path = format!("/agents/{agent}/groups");
@@ -145,7 +142,6 @@ async fn a_quorum_can_be_a_number_of_people() {
 #[tokio::test]
 async fn the_check_refuses_what_the_policy_would_refuse() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Seven);
     let after =
         |minutes| (Timestamp::now() + SignedDuration::from_mins(minutes)).strftime("%Y-%m-%dT%H:%M").to_string();
     let significant = |end| format!("category=significant&period=until&closes={}", after(end));
@@ -187,7 +183,6 @@ async fn the_minutes_can_be_checked() {
 #[tokio::test]
 async fn the_minutes_keep_the_answers_of_a_cancelled_hidden_vote_hidden() {
     let world = ApiWorld::with_committee(4, 2).await;
-    world.at_least(Level::Seven);
     let settings = json!({"open": true, "metadata": {"aegis": {"results": "at_end"}}});
     let proposal = world.propose_with(settings).await;
     world.cast(1, &proposal, "for").await;

@@ -1,7 +1,7 @@
 //! The answers of all routes and pages after ballots or a space were deleted.
 
 use aegis_crypto::Digest;
-use aegis_ledger::{Command, Entry, Level, Principal};
+use aegis_ledger::{Command, Entry, Principal};
 use serde_json::{Value, json};
 
 use crate::pages::{cookie, page};
@@ -11,7 +11,7 @@ use crate::support::world::*;
 
 /// Returns a space whose members have approved `prop_1`.
 async fn board() -> BoardClient {
-    let board = BoardClient::within(ApiWorld::at(Level::LATEST).await).await;
+    let board = BoardClient::within(ApiWorld::new().await).await;
     let proposal = board.propose().await;
     for member in 0..3 {
         board.vote(member, &proposal).await.ok(201);

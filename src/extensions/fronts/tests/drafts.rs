@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use aegis_api::ReadError;
 use aegis_crypto::{Typ, jws};
-use aegis_ledger::Level;
 use http::Method;
 use serde_json::{Value, json};
 
@@ -286,7 +285,6 @@ async fn edits_merge_and_wake_readers_without_a_majority_for_seven_days() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_draft_becomes_one_proposal_whose_thread_pauses_during_a_hidden_vote() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Three);
     let [_, ben] = users(&world).await;
     let ada = DraftUser::with_pass(&world, Typ::DRAFT_PASS, 1, "a1");
     let draft = ada.create(json!({"title": "Where to meet"})).await;
@@ -340,7 +338,6 @@ async fn a_draft_becomes_one_proposal_whose_thread_pauses_during_a_hidden_vote()
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_comment_that_a_node_accepted_during_a_hidden_vote_is_held_back() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Three);
     let [ada] = users(&world).await;
     let proposal = world.propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}})).await;
     let thread = format!("/proposals/{proposal}/comments");

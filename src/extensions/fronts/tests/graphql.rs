@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use aegis_ledger::{BallotAnswer, Level};
+use aegis_ledger::BallotAnswer;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -38,7 +38,6 @@ async fn one_query_reads_nested_objects() {
 #[tokio::test]
 async fn an_election_has_its_winners_ties_and_order() {
     let world = named_world(1).await;
-    world.at_least(Level::Six);
     let extra = json!({
         "method": "condorcet", "options": ["ada", "ben", "cy"], "open": true,
         "metadata": {"aegis": {"seats": 2}},

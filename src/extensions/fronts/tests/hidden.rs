@@ -29,9 +29,8 @@ async fn shown(answers: [&str; 3]) -> Vec<(String, String)> {
     let now = &node.now;
     now.store(1_800_000_000_000, std::sync::atomic::Ordering::SeqCst);
     let world = ApiWorld::over(node, |settings| settings.public_url = public_url).await;
-    world.at_least(level_under_test());
+    world.raise(Level::LATEST);
     world.register(5);
-    world.at_least(Level::Three);
     let metadata = json!({"aegis": {"results": "at_end"}});
     let document = json!({"open": true, "metadata": metadata});
     let id = world.propose_with(document).await;

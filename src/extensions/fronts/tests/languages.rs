@@ -2,7 +2,6 @@
 
 use aegis_crypto::Digest;
 use aegis_language::Language;
-use aegis_ledger::Level;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
@@ -71,7 +70,6 @@ async fn only_readers_of_one_language_share_the_turnout() {
 #[tokio::test]
 async fn a_refusal_stays_english_and_has_a_reason_that_pages_translate() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Three);
     let kid = json!({"kid": secret(1).public().kid()});
     let request = world.post("/agents/a1/keys/end").token(ADMIN).json(&kid);
     let problem = request.header("accept-language", "en-XA").send().await.json();
@@ -90,7 +88,6 @@ async fn a_refusal_stays_english_and_has_a_reason_that_pages_translate() {
 #[tokio::test]
 async fn the_arguments_of_a_reason_are_strings() {
     let world = ApiWorld::with_agents(1).await;
-    world.at_least(Level::Two);
     let document = document(json!({"quorum": "1/2000", "open": true}));
     let problem = world.admin("/proposals", &document).await.json();
     assert_eq!(problem["reason"], "quorum_below_rules", "{problem}");

@@ -1,6 +1,5 @@
 //! Looks over HTTP: who sees them, how logos are served, and where host names lead.
 
-use aegis_ledger::Level;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
@@ -15,7 +14,6 @@ const LOGO: &[u8] = b"RIFF\x11\0\0\0WEBPVP8L\x05\0\0\0\x2f\0\0\0\0";
 #[tokio::test]
 async fn only_members_see_the_look_of_a_private_space() {
     let board = BoardClient::new().await;
-    board.world.at_least(Level::Six);
     let world = &board.world;
     let look = json!({"title": "Süd <b>", "colour": "#800000", "footer": "Xylophone Road"});
     world.admin("/spaces/board/look", &look).await.done();
@@ -49,7 +47,6 @@ async fn only_members_see_the_look_of_a_private_space() {
 async fn a_host_name_redirects_to_the_public_url() {
     let public_url = Some("https://aegis.example".to_owned());
     let world = ApiWorld::with_settings(|settings| settings.public_url = public_url).await;
-    world.at_least(Level::Six);
     for (space, public) in [("board", false), ("club", true), ("aegis", true)] {
         let create = json!({"space": space, "public": public});
         world.admin("/spaces", &create).await.done();

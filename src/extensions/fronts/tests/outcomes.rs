@@ -1,6 +1,6 @@
 //! Reports on decisions, and the decisions that agents have tipped.
 
-use aegis_ledger::{Command, Entry, Level, Principal, Step};
+use aegis_ledger::{Command, Entry, Principal, Step};
 use serde_json::{Value, json};
 
 use crate::pages::page;
@@ -31,7 +31,6 @@ async fn voted(world: &ApiWorld, mut extra: Value, sides: &str) -> String {
 #[tokio::test]
 async fn reports_are_counted_and_a_missing_one_is_no_success() {
     let world = ApiWorld::with_agents(2).await;
-    world.at_least(Level::Two);
     let review = |days: u64| json!({"metadata": {"review": {"after_s": days * 86_400}}});
     let mut ids = Vec::new();
     for extra in [
@@ -96,7 +95,6 @@ async fn strangers_learn_nothing_about_a_private_space() {
 #[tokio::test]
 async fn decisions_are_counted_again_without_the_named_agents() {
     let world = ApiWorld::with_agents(5).await;
-    world.at_least(Level::Two);
     let plain = || json!({});
     let approved = voted(&world, plain(), "faaff").await;
     voted(&world, plain(), "ffaff").await;

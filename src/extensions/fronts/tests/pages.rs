@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_crypto::{Digest, Typ, jws};
-use aegis_ledger::{Act, BallotAnswer, Command, Entry, Level, Ordered, Principal, acts};
+use aegis_ledger::{Act, BallotAnswer, Command, Entry, Ordered, Principal, acts};
 use futures::future::join_all;
 use serde_json::{Value, json};
 
@@ -224,7 +224,6 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
 #[tokio::test]
 async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
     let world = ApiWorld::with_agents(4).await;
-    world.at_least(Level::Seven);
     world.admin("/agents/a1/role", &json!({"role": "owner"})).await.done();
     for (from, to) in [("a2", "a3"), ("a3", "a4")] {
         let delegation = world.post("/delegations").token(&world.token(from).await);
@@ -253,7 +252,6 @@ async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
 #[tokio::test]
 async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
     let world = ApiWorld::with_agents(3).await;
-    world.at_least(Level::Four);
     let delegation = world.post("/delegations").token(&world.token("a1").await);
     delegation.json(&json!({"to": "a2"})).send().await.done();
     let proposal = world.propose_with(json!({
@@ -282,7 +280,6 @@ async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
 #[tokio::test]
 async fn a_result_says_what_was_erased() {
     let world = ApiWorld::with_committee(4, 1).await;
-    world.at_least(Level::Four);
     let proposal = world.propose().await;
     let mut claims = world.vote(1, &proposal, "against").await;
     claims.justification_sha256 = Some(Digest::of("Too far"));

@@ -71,7 +71,6 @@ impl ApiWorld {
     /// A cluster that allows secret votes and has joint keys.
     async fn with_secret_votes() -> (Self, SeatSecrets) {
         let world = Self::with_committee(SEATS, VOTERS).await;
-        world.at_least(Level::Five);
         let change = json!({
             "type": "configuration_change", "content": {"experiments.secret_ballots": true}, "open": true,
         });
@@ -277,17 +276,9 @@ async fn the_committee_has_signed_the_key_of_a_secret_vote() {
 
 #[tokio::test]
 async fn a_vote_is_secret_only_where_that_is_possible() {
-    let world = ApiWorld::at(Level::One).await;
+    let world = ApiWorld::new().await;
     world.register(1);
     let secret = document(json!({"secret": true}));
-    let reply = world.admin("/proposals", &secret).await;
-    reply.problem(409, "level_too_low");
-    // Below level 3, the ledger would ignore the setting and publish the ballots.
-    let setting = document(json!({"metadata": {"aegis": {"results": "secret"}}}));
-    let reply = world.admin("/proposals", &setting).await;
-    reply.problem(409, "level_too_low");
-
-    world.at_least(Level::Five);
     let reply = world.admin("/proposals", &secret).await;
     let detail = reply.problem(422, "invalid_field");
     assert!(detail.contains("experiments.secret_ballots"), "{detail}");

@@ -33,7 +33,7 @@ pub(super) struct AdviceView {
 impl HtmlSafe for AdviceView {}
 
 impl AdviceView {
-    /// People can vote without advice, so a failure is only mentioned. An older node has no advice at all.
+    /// People can vote without advice, so a failure is only mentioned.
     pub(super) async fn read(api: &dyn Api, shell: &Shell, proposal: ProposalNo) -> Self {
         let read = async {
             let target = advice::target(proposal, shell.reader.as_ref());

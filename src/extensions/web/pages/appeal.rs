@@ -1,10 +1,10 @@
 //! Appeals against approved decisions: the page on which members appeal and reviewers decide, and the reviewers' list.
 
+use aegis_answers::Time;
 use aegis_answers::governance::{self, Appeal};
 use aegis_answers::proposals::{self, Proposal, ProposalQuery};
-use aegis_answers::{Time, node};
 use aegis_language::{Text, ToText, t};
-use aegis_ledger::{AgentId, Level, Outcome, Principal, ProposalNo, ProposalType, Role, Status};
+use aegis_ledger::{AgentId, Outcome, Principal, ProposalNo, ProposalType, Role, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
@@ -130,22 +130,17 @@ impl AppealRules {
     }
 
     /// The ledger's check of permissions decides in the same way.
-    async fn reviewers(self, api: &dyn Api, proposal: &Proposal) -> Result<Reviewers, ApiError> {
+    fn reviewers(self, proposal: &Proposal) -> Reviewers {
         let mut named = self.reviewers;
         if let Some(space) = &proposal.space {
             named.retain(|id| id.as_str().starts_with(&format!("{space}.")));
         }
-        Ok(match named.is_empty() {
-            false => Reviewers::Named(named),
-            true if proposal.space.is_some() && owners_review(api).await? => Reviewers::Owners,
-            true => Reviewers::Nobody,
-        })
+        match (named.is_empty(), &proposal.space) {
+            (false, _) => Reviewers::Named(named),
+            (true, Some(_)) => Reviewers::Owners,
+            (true, None) => Reviewers::Nobody,
+        }
     }
-}
-
-async fn owners_review(api: &dyn Api) -> Result<bool, ApiError> {
-    let level = read(api, node::STATUS.target()).await?.level;
-    Ok(level.is_some_and(|level| Level::reported(level.number).lets_owners_review()))
 }
 
 impl Reviewers {
@@ -193,7 +188,7 @@ impl AppealRights {
         if until.is_some() && !may_appeal(api, shell, proposal, appeal).await? {
             until = None;
         }
-        let reviewers = rules.reviewers(api, proposal).await?;
+        let reviewers = rules.reviewers(proposal);
         Ok(Self {
             appeals_until: until.map(Moment),
             decides: appeal.is_some_and(|appeal| reviewers.include(shell, proposal, appeal)),
@@ -315,7 +310,7 @@ impl WaitingAppeals {
                 continue;
             };
             let rules = AppealRules::read(api, &proposal).await?;
-            let reviewers = rules.reviewers(api, &proposal).await?;
+            let reviewers = rules.reviewers(&proposal);
             if reviewers.include(shell, &proposal, &appeal) {
                 let row = (*proposal.proposal_id, proposal.core.title, appeal);
                 waiting.appeals.push(row);

@@ -80,7 +80,6 @@ impl From<&Finding> for FindingRow {
 
 impl Picture {
     async fn read(api: &dyn Api, status: &ClusterStatus) -> Result<Self, ApiError> {
-        // Older nodes do not have these two routes.
         let readings = read_if_visible(api, node::READINGS.target()).await?;
         let activity = read_if_visible(api, node::ACTIVITY.target()).await?;
         let readings = readings.map_or_else(|| vec![status.reading()], |readings| readings.nodes);

@@ -163,11 +163,7 @@ impl ZippedExport<'_> {
         let has_bundles = (1..=proposal.state.round).all(|round| bundled.contains(&(no, round)));
         if !has_bundles && proposal.state.ballots_deleted.is_none() {
             let (name, list) = (of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no));
-            match self.add_list(&name, list.clone().with("keys", true)).await {
-                // An older node has no such parameter.
-                Err(ExportError::Api(error)) if error.code == "invalid_query" => self.add_list(&name, list).await?,
-                added => added?,
-            }
+            self.add_list(&name, list.with("keys", true)).await?;
             if proposal.state.electorate_size.is_some() {
                 self.add_list(&of_proposal(no, ELECTORS), governance::ELECTORATE.of(no)).await?;
                 self.add_list(&of_proposal(no, EVIDENCE), governance::EVIDENCE.of(no)).await?;

@@ -88,7 +88,7 @@ async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiEr
 }
 
 async fn deletion(api: &dyn Api, shell: &Shell) -> Result<Option<Moment>, ApiError> {
-    let Some(space) = shell.space().filter(|_| shell.level.deletes_ballots()) else {
+    let Some(space) = shell.space() else {
         return Ok(None);
     };
     let space = read_if_visible(api, spaces::READ.of(&space.name).stale()).await?;

@@ -21,7 +21,7 @@ struct LookPage {
 
 pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let mut own = None;
-    let space = shell.space().filter(|_| shell.has_looks() && shell.has_role(Role::Owner));
+    let space = shell.space().filter(|_| shell.has_role(Role::Owner));
     if let Some(space) = space.map(|space| space.id.clone()) {
         // An owner has to see a change at once, even if another node has made it.
         let looks = read(api, looks::READ.of(&space)).await?;

@@ -127,7 +127,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::Elsewhere, ..) => joining::keys(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "decisions", _) => decisions::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
-        (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &shell, &request).await,
+        (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &request).await,
         (MenuPlace::Decisions, "outcomes", _) => outcomes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "meetings", rest) => meetings::respond(api, shell.clone(), rest, &request).await,

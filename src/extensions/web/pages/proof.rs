@@ -153,7 +153,7 @@ fn has_winners(state: &ProposalState, outcome: Outcome, result: &str, counted: &
         return false;
     }
     if state.elected.is_empty() && state.tied.is_empty() {
-        // Older nodes send only `winner`, and know no results with these fields.
+        // A result with one seat can name only its `winner`.
         return counted.get("elected").is_none() && counted.get("tied").is_none();
     }
     let shown = Winners { elected: state.elected.clone(), tied: state.tied.clone() };

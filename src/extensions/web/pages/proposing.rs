@@ -60,7 +60,6 @@ struct ProposePage {
     groups: Vec<String>,
     offers_secret: bool,
     /// Whether the cluster knows seats, limits and undecided ties.
-    offers_seats: bool,
     /// Whether a policy of the space has several rounds.
     offers_rounds: bool,
     amounts: Vec<AmountField>,
@@ -74,7 +73,6 @@ impl ProposePage {
         Self {
             groups: fields.all("group").into_iter().map(str::to_owned).collect(),
             offers_secret: fields.get("results") == "secret",
-            offers_seats: fields.has("tie"),
             offers_rounds: fields.has("rounds"),
             shell,
             fields,
@@ -96,7 +94,6 @@ impl ProposePage {
         self.groups.extend(groups.map(|it| it.name.to_string()));
         self.groups.sort();
         self.groups.dedup();
-        self.offers_seats = self.shell.level.has_counting_settings();
         self.offers_rounds |= SpacePolicies::read(api, self.shell.space()).await?.has_rounds();
         self.amounts = AmountFields::read(api, &self.shell).await?.list();
         if self.shell.has_committee {
@@ -228,13 +225,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'
             match drafting::draft(&page.fields, Timestamp::now(), request.language) {
                 Err(errors) => page.errors = errors,
                 Ok(_) if page.shell.member.is_none() => page.resumes = "check",
-                Ok(mut draft) => {
-                    draft.settings.time_zone.take_if(|_| !page.shell.level.has_counting_settings());
-                    match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref()).await? {
-                        Ok(checked) => return Ok(checked),
-                        Err(error) => page.errors.push(error),
-                    }
-                }
+                Ok(draft) => match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref()).await? {
+                    Ok(checked) => return Ok(checked),
+                    Err(error) => page.errors.push(error),
+                },
             }
         }
     } else if let Some(id) =

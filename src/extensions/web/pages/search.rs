@@ -54,10 +54,8 @@ impl FoundText {
 }
 
 /// Searches texts. The API would read all agents to search their names, so the page asks the list of members instead.
-fn target(shell: &Shell, query: &str, cursor: Option<&str>) -> Target<SearchResults> {
-    // Reasons can be searched from the same level on as they can be erased.
-    let kinds = if shell.level.erases_texts() { "titles,texts,reasons" } else { "titles,texts" };
-    let target = search::SEARCH.target().with("q", query).with("in", kinds);
+fn target(query: &str, cursor: Option<&str>) -> Target<SearchResults> {
+    let target = search::SEARCH.target().with("q", query).with("in", "titles,texts,reasons");
     target.with_some("cursor", cursor)
 }
 
@@ -72,7 +70,7 @@ fn refusal_text(error: &ApiError) -> Text {
 pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
     let cursor = request.parameter("cursor");
-    let search = target(&shell, &query, cursor.as_deref()).with("limit", SHOWN);
+    let search = target(&query, cursor.as_deref()).with("limit", SHOWN);
     let (hits, next, refusal) = match read(api, search).await {
         Ok(results) => (results.hits, results.next_cursor, None),
         Err(error) if error.status == 400 => (Vec::new(), None, Some(refusal_text(&error))),
@@ -100,14 +98,14 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'
 }
 
 /// The results as a file for spreadsheet programs.
-pub(super) async fn csv(api: &dyn Api, shell: &Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
+pub(super) async fn csv(api: &dyn Api, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
-    let (mut hits, mut next) = (Vec::new(), Some(target(shell, &query, None)));
+    let (mut hits, mut next) = (Vec::new(), Some(target(&query, None)));
     while let Some(search) = next.take_if(|_| hits.len() < ROWS_MAX) {
         let page = read(api, search.largest_pages()).await?;
         hits.extend(page.hits);
         let cursor = page.next_cursor;
-        next = cursor.map(|cursor| target(shell, &query, Some(&cursor)));
+        next = cursor.map(|cursor| target(&query, Some(&cursor)));
     }
     let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
     let headings = ["proposal", "title", "status", "submitted", "reason of", "passage", "name"];

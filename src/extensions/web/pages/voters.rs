@@ -16,7 +16,7 @@ use askama::filters::HtmlSafe;
 use super::answer::answer;
 use super::live::{Live, SELDOM};
 use super::text::shortened;
-use crate::api::{Api, ApiError, read, read_if_known, read_if_visible};
+use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::Moment;
 
 use crate::page::HtmlPage;
@@ -112,7 +112,6 @@ impl Voters {
             return Ok(None);
         }
         let list = votes::CURRENT.of(&self.id).with("limit", limit);
-        // Older nodes do not have this route.
         let Some(page) = read_if_visible(api, list.with_some("cursor", cursor).stale()).await? else {
             return Ok(None);
         };
@@ -198,7 +197,7 @@ impl Represented {
             return Ok(Self::default());
         }
         let list = votes::NON_VOTERS.of(proposal.proposal_id).with("delegate", reader).with("limit", LISTED_MAX);
-        let Some(page) = read_if_known(api, list.stale()).await? else {
+        let Some(page) = read_if_visible(api, list.stale()).await? else {
             return Ok(Self::default());
         };
         let ids = page.non_voters.iter().map(|it| &it.agent_id);

@@ -53,7 +53,7 @@ pub fn hidden_votes() -> [(&'static str, [World; 2]); 3] {
 }
 
 fn cluster(level: Level, seats: u32) -> World {
-    let mut world = World::recording(genesis_with(seats)).at_least(level);
+    let mut world = World::recording(genesis_with(seats)).raised_to(level);
     world.register(PEOPLE.map(|n| world.attested(n)).collect());
     world
 }
@@ -329,7 +329,7 @@ fn contested_election(level: Level, answers: [&str; 5]) -> World {
     let statement = world.statement(1).unwrap().contested(objections);
     let envelope = certificate(&world.committee_of(1), 0, 0, 1, &statement.to_canonical());
     world.record_contested(1, envelope, &[OmittedBallot { seat, jws }]).unwrap();
-    let mut world = world.at_least(Level::LATEST);
+    let mut world = world.raised_to(Level::LATEST);
     for node in 1..=4 {
         let index = LogIndex(world.index);
         world.run(Principal::System, Command::ReportCleaning { node, index }).unwrap();

@@ -233,7 +233,7 @@ impl Model for Game {
 
     fn begin(seats: u32) -> Self {
         Self {
-            world: World::recording(genesis(seats)).at_least(Level::Two).and_agents(FOUNDERS),
+            world: World::recording(genesis(seats)).raised_to(Level::Two).and_agents(FOUNDERS),
             space: None,
             counts_from: BTreeMap::new(),
             reached: Reached::new(),
@@ -249,8 +249,7 @@ impl Model for Game {
         match *step {
             GovernorStep::Wait(ms) => self.world.tick_at(self.world.now + ms),
             GovernorStep::Rise => {
-                let to = level_under_test().max(Level::Three);
-                self.world.apply(raising(to)).outcome.unwrap();
+                self.world.apply(raising(Level::LATEST)).outcome.unwrap();
             }
             GovernorStep::CreateSpace if self.space.is_none() => {
                 let (space, public) = (name("board"), false);

@@ -124,7 +124,7 @@ impl Model for Neighbours {
     /// Creates the spaces, each with an owner.
     fn begin((): ()) -> Self {
         let mut all = Self {
-            world: World::recording(genesis_with(0)).at_least(Level::LATEST),
+            world: World::recording(genesis_with(0)).raised_to(Level::LATEST),
             spaces: Default::default(),
             proposals: Vec::new(),
         };

@@ -116,7 +116,7 @@ impl Model for ServiceHistory {
     /// Creates the spaces, each with an owner, a manager and a member.
     fn begin((): ()) -> Self {
         let mut history = Self {
-            world: World::recording(genesis_with(0)).at_least(Level::LATEST),
+            world: World::recording(genesis_with(0)).raised_to(Level::LATEST),
             people: BTreeMap::new(),
             host: None,
             reached: Reached::new(),

@@ -232,7 +232,7 @@ impl Model for Player {
     /// Creates a private space with a few members, and the first guests.
     fn begin(seats: u32) -> Self {
         let level = Level::One;
-        let mut world = play(Beginning { seats, level }, &[]).at_least(Level::Two);
+        let mut world = play(Beginning { seats, level }, &[]).raised_to(Level::Two);
         let (space, public) = (board(), false);
         administer(&mut world, Ordered::Act(acts::CreateSpace { space, public }.into()));
         let members = people(&world, VoterGroup::Members(MEMBERS));

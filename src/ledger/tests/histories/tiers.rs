@@ -65,7 +65,7 @@ impl Model for SpendingHistory {
     }
 
     fn begin((): ()) -> Self {
-        let mut world = World::recording(genesis_with(0)).at_least(Level::LATEST);
+        let mut world = World::recording(genesis_with(0)).raised_to(Level::LATEST);
         world.register((1..=VOTERS).map(unattested).collect());
         Self { world, has_tiers: false, proposals: Vec::new() }
     }

@@ -272,7 +272,7 @@ fn equivocate(room: &mut Room) -> ProposalNo {
 
 #[test]
 fn the_first_committee_cancels_an_open_or_halted_vote_and_certifies_later_ones() {
-    let mut open = Room::planned_in(World::at(Level::LATEST).and_agents(5), 5, &json!({}));
+    let mut open = Room::planned_in(World::new().and_agents(5), 5, &json!({}));
     let no = equivocate(&mut open);
     let mut halted = open.again();
     halted.world.end_last_call(no);

@@ -58,7 +58,7 @@ pub fn play_with(
     acts: &[ActWithKey],
     mut before: impl FnMut(&mut World, usize),
 ) -> World {
-    let mut world = World::recording(genesis_with(seats)).at_least(level);
+    let mut world = World::recording(genesis_with(seats)).raised_to(level);
     let writer = CommandWriter { world: &world };
     let founders = (1..=FOUNDERS).map(|n| writer.registration(n, RegistrationForm::Attested));
     world.register(founders.collect());

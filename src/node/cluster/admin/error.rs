@@ -40,7 +40,6 @@ pub(super) enum AdminError {
     KeptBack(Vec<KeptBack>),
     /// The disk of this node is nearly full, so it cannot become the leader.
     LacksSpace(u64),
-    /// Known from level 8 on.
     Unauthorized,
 }
 

@@ -22,6 +22,7 @@ pub(crate) use self::protocol::{AdminCommand, AdminOutcome};
 use self::protocol::{AdminRequest, AdminResponse, CHANGE_DEADLINE, encode};
 use super::autopilot::Autopilot;
 use super::level::Levels;
+use super::member_records::member_entry;
 use super::reports::PeerReports;
 use crate::admission::AdmissionControl;
 use crate::observe::targets;
@@ -75,8 +76,7 @@ impl Admin {
         command: AdminCommand,
     ) -> Result<Result<AdminOutcome, AdminError>, ChangeError> {
         let deadline = command.deadline().saturating_add(FORWARD_SLACK);
-        let shows_token =
-            !command.only_reads() && self.admission.level().doubts_members() && self.reports.votes(leader);
+        let shows_token = !command.only_reads() && self.reports.votes(leader);
         let request = encode(&if shows_token { AdminRequest::V2(command, token) } else { AdminRequest::V1(command) });
         let response =
             self.peers.call(leader, ADMIN_COMMAND, request, deadline).await.map_err(|error| match error {
@@ -110,15 +110,12 @@ impl Admin {
         if let Some(operator) = token.and_then(|it| self.admission.operator(it)) {
             return Ok(operator);
         }
-        // A new leader may not have applied the token or the level yet.
+        // A new leader may not have applied the token yet.
         self.raft.read_barrier().await.map_err(|_| AdminError::NotLeader)?;
         match token {
             Some(token) => self.admission.operator(token).ok_or(AdminError::Unauthorized),
-            // An honest sender has yet to learn of the level, or of this node's promotion. Its caller tries again.
-            None if self.admission.level().doubts_members() || self.levels.is_being_founded() => {
-                Err(AdminError::NotLeader)
-            }
-            None => Ok(ClusterOperator::SYSTEM),
+            // An honest sender has yet to learn of this node's promotion. Its caller tries again.
+            None => Err(AdminError::NotLeader),
         }
     }
 
@@ -127,7 +124,7 @@ impl Admin {
         let deadline = command.deadline();
         let change = async {
             let by = self.caller(token, &command).await?;
-            let record = |id, change| reports.records.entry(&by, NodeId::new(id)?, change);
+            let record = |id, change| Some(member_entry(&by, NodeId::new(id)?, change));
             match command {
                 AdminCommand::Transfer { to, .. } => {
                     // The last regular answer may be from before the disk became full.

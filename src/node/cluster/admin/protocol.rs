@@ -35,7 +35,7 @@ pub(crate) enum AdminCommand {
     },
     /// List the members with their roles and replication lag.
     Members,
-    /// Raise the cluster's level by one.
+    /// Raise the cluster's level.
     RaiseLevel {
         /// Members that do not have to support the new level.
         without: Vec<u64>,
@@ -48,7 +48,6 @@ pub(crate) enum AdminCommand {
     },
     /// Describe which dead voting nodes the leader would replace.
     Autopilot,
-    /// Known from level 8 on, like the following commands.
     AddWithRole {
         id: u64,
         node: MemberAddresses,
@@ -119,7 +118,7 @@ pub(crate) enum AdminOutcome {
 #[derive(Serialize, Deserialize)]
 pub(super) enum AdminRequest<'a> {
     V1(AdminCommand),
-    /// With the caller's token. Known from level 8 on.
+    /// With the caller's token.
     V2(AdminCommand, &'a str),
 }
 

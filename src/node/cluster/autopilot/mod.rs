@@ -19,6 +19,7 @@ use aegis_peers::NodeId;
 use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState, RaftNode};
 use tokio::time::{MissedTickBehavior, interval};
 
+use super::member_records::{learner_role, member_entry};
 use super::reports::PeerReports;
 use crate::observe::targets;
 use plan::{DeadVoter, Observations, SeenMember};
@@ -80,14 +81,14 @@ impl Autopilot {
 
     /// A learner that has joined below level 8, or without a role, keeps the one that it reports first.
     async fn record_roles(&self) {
-        let (records, members) = (&self.reports.records, self.raft.members().into_iter());
-        for RaftMember { id, .. } in
-            members.filter(|it| it.role == RaftMemberRole::Learner && records.role(it.id).is_none())
+        let members = self.raft.members().into_iter();
+        for RaftMember { id, .. } in members
+            .filter(|it| it.role == RaftMemberRole::Learner && learner_role(&self.reports.store, it.id).is_none())
         {
             let (report, is_witness) = (self.reports.standby_report(id), self.witnesses.contains(&id.get()));
             let role = LearnerRecord { is_standby: report.is_standby && !is_witness };
+            let entry = member_entry(&ClusterOperator::SYSTEM, id, MemberChange::KeepRole(role));
             if (is_witness || report.replaces.is_some())
-                && let Some(entry) = records.entry(&ClusterOperator::SYSTEM, id, MemberChange::KeepRole(role))
                 && let Err(error) = self.raft.submit(entry).await
             {
                 tracing::warn!(target: targets::AUTOPILOT, node = id.get(), %error, "autopilot: cannot record the role of a node; will retry");
@@ -97,7 +98,7 @@ impl Autopilot {
 
     async fn replace(&self, dead: NodeId, standby: NodeId) {
         let (node, by) = (dead.get(), standby.get());
-        let record = self.reports.records.entry(&ClusterOperator::SYSTEM, dead, MemberChange::Replace { by });
+        let record = Some(member_entry(&ClusterOperator::SYSTEM, dead, MemberChange::Replace { by }));
         match self.raft.replace_voter(dead, standby, record).await {
             Ok(()) => tracing::warn!(
                 target: targets::AUTOPILOT, node, by,

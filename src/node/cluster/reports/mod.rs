@@ -2,7 +2,7 @@
 //! committee seats they have, and whether they are standbys.
 //!
 //! Every node asks all others. So each node can inform an operator, and a new leader can continue where the last one
-//! stopped. Nodes that are too old to answer count as level 1.
+//! stopped. An answer that this node does not understand counts as silence.
 
 mod protocol;
 mod seats;
@@ -26,8 +26,8 @@ use futures::future::join_all;
 
 pub(crate) use self::protocol::{LEVEL, LevelReport};
 use self::protocol::{LevelReply, Question, QuestionKind, StandbyReport, encode};
-use self::seats::{Nonce, SeatClaim, SeatHolders};
-use super::member_records::MemberRecords;
+use self::seats::{Nonce, SeatHolders};
+use super::member_records::learner_role;
 use crate::admission::AdmissionControl;
 use crate::observe::contacts::Contacts;
 use crate::observe::targets;
@@ -61,11 +61,10 @@ pub(super) type LevelAnswer = Option<(LevelReport, Instant)>;
 pub(crate) struct PeerReports {
     raft: Arc<RaftNode>,
     peers: Peers,
-    store: Store,
+    pub(super) store: Store,
     seats: SeatHolders,
     admission: Arc<AdmissionControl>,
     delays: Arc<Delays>,
-    pub(super) records: MemberRecords,
     /// The highest level that this node supports.
     known: Level,
     autopilot: AutopilotConfig,
@@ -81,7 +80,6 @@ impl PeerReports {
         Self {
             raft: Arc::clone(&replica.raft),
             peers: replica.peers.clone(),
-            records: MemberRecords(replica.store.clone()),
             store: replica.store.clone(),
             seats: SeatHolders::new(Arc::clone(&setup.genesis), replica),
             admission: Arc::clone(&replica.admission),
@@ -132,20 +130,15 @@ impl PeerReports {
     }
 
     pub(crate) fn is_standby(&self, node: NodeId) -> bool {
-        self.standby_report(node).is_standby && self.records.allow_standby(node)
+        self.standby_report(node).is_standby && learner_role(&self.store, node).is_some_and(|it| it.is_standby)
     }
 
-    fn voters(&self) -> Vec<NodeId> {
+    pub(super) fn voters(&self) -> Vec<NodeId> {
         self.raft.members().into_iter().filter(|it| it.role == RaftMemberRole::Voter).map(|it| it.id).collect()
     }
 
     pub(crate) fn votes(&self, node: NodeId) -> bool {
         self.voters().contains(&node)
-    }
-
-    /// Returns true if the members take this node's word for an operator's order, since they must not see the token.
-    pub(crate) fn may_give_orders(&self, node: NodeId) -> bool {
-        self.votes(node) || !self.admission.level().doubts_members()
     }
 
     /// Only the autopilot takes the vote from a member, and it needs three voters.
@@ -161,7 +154,7 @@ impl PeerReports {
             supported: self.known.number(),
             holds: self.store.is_marked(HOLD_FLAG),
             lacks_space: self.store.is_low_on_space() || self.store.lost_file().is_some(),
-            seat: self.seats.own_number().map(|seat| seat.0),
+            seat: None,
         }
     }
 
@@ -187,10 +180,15 @@ impl PeerReports {
     pub(crate) async fn answer(self: Arc<Self>, from: NodeId, body: Bytes) -> Result<Bytes, PeerRefusal> {
         let question = codec::decode(&body, "question about the level")
             .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
-        let (Question::V1(kind) | Question::V2(kind) | Question::V3(kind, _)) = question;
+        let (kind, nonce) = match question {
+            Question::V1 => return Err(PeerRefusal::new(RefusalCode::Malformed, "the question is too old")),
+            Question::V2(kind) => (kind, None),
+            Question::V3(kind, nonce) => (kind, Some(nonce)),
+        };
+        // A voter's word counts for an operator's order, since the other members must not see the token.
         match kind {
             QuestionKind::SupportedLevel => {}
-            QuestionKind::Hold(holds) if self.may_give_orders(from) => {
+            QuestionKind::Hold(holds) if self.votes(from) => {
                 self.hold_on_this_node(holds).map_err(PeerRefusal::failed)?
             }
             QuestionKind::Trust(node) if self.votes(from) && node != from => {
@@ -200,16 +198,13 @@ impl PeerReports {
                 return Err(PeerRefusal::failed("the sender may not give this order"));
             }
         }
-        Ok(encode(&match question {
-            Question::V1(_) => LevelReply::V1(self.own_report()),
-            Question::V2(_) => LevelReply::V2(self.own_report(), self.own_standby_report()),
-            Question::V3(_, nonce) => LevelReply::V3 {
-                presence: self.seats.prove(nonce),
-                level: self.own_report(),
-                standby: self.own_standby_report(),
-                sync_ms: u16::try_from(self.delays.own().as_millis()).unwrap_or(u16::MAX),
-            },
-        }))
+        let reply = nonce.map(|nonce| LevelReply::V3 {
+            presence: self.seats.prove(nonce),
+            level: self.own_report(),
+            standby: self.own_standby_report(),
+            sync_ms: u16::try_from(self.delays.own().as_millis()).unwrap_or(u16::MAX),
+        });
+        Ok(reply.as_ref().map(encode).unwrap_or_default())
     }
 
     fn hold_on_this_node(&self, holds: bool) -> std::io::Result<()> {
@@ -222,45 +217,27 @@ impl PeerReports {
         Ok(())
     }
 
-    async fn ask(&self, node: NodeId, kind: QuestionKind) -> Result<(LevelReport, StandbyReport), PeerError> {
-        let call = async |question: Question| {
-            (Instant::now(), self.peers.call(node, LEVEL, encode(&question), ANSWER_TIMEOUT).await)
-        };
+    async fn ask(&self, node: NodeId, kind: QuestionKind) -> Option<(LevelReport, StandbyReport)> {
         let mut nonce = Nonce::default();
         let is_fresh = getrandom::fill(&mut nonce).is_ok();
-        let (mut asked_at, mut reply) = call(Question::V3(kind, nonce)).await;
-        for older in [Question::V2(kind), Question::V1(kind)] {
-            if matches!(&reply, Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::Malformed) {
-                (asked_at, reply) = call(older).await;
-            }
-        }
+        let asked_at = Instant::now();
+        let reply = self.peers.call(node, LEVEL, encode(&Question::V3(kind, nonce)), ANSWER_TIMEOUT).await;
         let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
         self.contacts.record(node, answered.then(|| asked_at.elapsed()));
         match reply.as_ref().map_err(PeerError::kind) {
             Err(FailureKind::NotAdmitted) => self.refusing.lock().insert(node),
             _ => self.refusing.lock().remove(&node),
         };
-        let said = |level: LevelReport, standby| (level, standby, level.seat.map(SeatNo).map(SeatClaim::Said), 0);
-        let oldest = || said(LevelReport::OLDEST, StandbyReport::default());
-        let report = match reply {
-            // An answer that this version cannot read comes from a newer node. It counts like the answer of a node that
-            // does not know the question.
-            Ok(reply) => Ok(match codec::decode(&reply, "answer about the level") {
-                Ok(LevelReply::V1(level)) => said(level, StandbyReport::default()),
-                Ok(LevelReply::V2(level, standby)) => said(level, standby),
-                Ok(LevelReply::V3 { level, standby, sync_ms, presence }) => {
-                    let claim = presence.filter(|_| is_fresh).and_then(|it| self.seats.verify(node, nonce, &it));
-                    (level, standby, claim, sync_ms)
-                }
-                Err(_) => oldest(),
-            }),
-            Err(PeerError::Refused { source, .. }) if source.code() == RefusalCode::UnknownMethod => Ok(oldest()),
-            Err(error) => Err(error),
+        let (report, key, sync_ms) = match reply.as_ref().map(|reply| codec::decode(reply, "answer about the level")) {
+            Ok(Ok(LevelReply::V3 { level, standby, sync_ms, presence })) => {
+                let key = presence.filter(|_| is_fresh).and_then(|it| self.seats.verify(node, nonce, &it));
+                (Some((level, standby)), key, sync_ms)
+            }
+            _ => (None, None, 0),
         };
-        let (claim, sync_ms) = report.as_ref().map_or((None, 0), |(.., claim, sync_ms)| (*claim, *sync_ms));
         let delay = Duration::from_millis(sync_ms.into()) + self.peers.round_trip(node) / 2;
-        self.delays.record_other(node, self.seats.record(node, claim).then_some(delay));
-        report.map(|(level, standby, ..)| (level, standby))
+        self.delays.record_other(node, self.seats.record(node, key).then_some(delay));
+        report
     }
 
     /// Tells every member to hold the level, or to release it.
@@ -273,8 +250,8 @@ impl PeerReports {
         let others = self.others();
         let answers = others.iter().map(|node| self.ask(*node, QuestionKind::Hold(holds)));
         for (node, report) in others.iter().zip(join_all(answers).await) {
-            let missed = report.is_err();
-            self.record_report(*node, report.ok());
+            let missed = report.is_none();
+            self.record_report(*node, report);
             if missed && !holds {
                 let node = NodeNumber(node.get());
                 return Err(ChangeError::Unreachable { node });
@@ -326,14 +303,14 @@ impl PeerReports {
         self.delays.forget_all_but(&others);
         let reports = join_all(others.iter().map(|node| self.ask(*node, QuestionKind::SupportedLevel))).await;
         for (node, report) in others.into_iter().zip(reports) {
-            self.record_report(node, report.ok());
+            self.record_report(node, report);
         }
     }
 
     /// Asks another member for its state now. If it does not answer, its last answer stays valid.
     pub(crate) async fn ask_again(&self, node: NodeId) {
         if self.others().contains(&node)
-            && let Ok(report) = self.ask(node, QuestionKind::SupportedLevel).await
+            && let Some(report) = self.ask(node, QuestionKind::SupportedLevel).await
         {
             self.record_report(node, Some(report));
         }

@@ -1,7 +1,6 @@
 //! The questions that members ask each other, and their answers.
 
 use aegis_committee::SeatPresence;
-use aegis_ledger::Level;
 use aegis_peers::{Lane, NodeId, PeerMethod};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
@@ -11,13 +10,13 @@ use super::seats::Nonce;
 /// The method by which nodes ask each other for their reports.
 pub(crate) const LEVEL: PeerMethod = PeerMethod::call("/level", Lane::Control, 64, 256);
 
+/// Variants are encoded by their position, so the ones that nobody sends any more keep their places.
 #[derive(Serialize, Deserialize)]
 pub(super) enum Question {
-    V1(QuestionKind),
-    /// Like `V1`, but the answer also has a [`StandbyReport`]. Unknown to version 7534562.
+    V1,
+    /// An order, whose answer is empty.
     V2(QuestionKind),
-    /// Like `V2`, but the answer also has the time of the member's syncs, and the proof of its seat. Unknown up to version
-    /// bd287e7, which reads only 64 bytes of an answer.
+    /// The answer is a [`LevelReply`], in which the member proves its seat for the nonce.
     V3(QuestionKind, Nonce),
 }
 
@@ -33,8 +32,8 @@ pub(super) enum QuestionKind {
 
 #[derive(Serialize, Deserialize)]
 pub(super) enum LevelReply {
-    V1(LevelReport),
-    V2(LevelReport, StandbyReport),
+    V1,
+    V2,
     V3 { level: LevelReport, standby: StandbyReport, sync_ms: u16, presence: Option<SeatPresence> },
 }
 
@@ -57,14 +56,8 @@ pub(crate) struct LevelReport {
     pub(crate) holds: bool,
     /// Whether the member's disk is nearly full or has lost files, so it should not lead.
     pub(crate) lacks_space: bool,
-    /// The member's committee seat, if it has one.
+    /// This field is always `None`, and only keeps its place in the message.
     pub(crate) seat: Option<u8>,
-}
-
-impl LevelReport {
-    /// The answer that is assumed for nodes too old to know the question.
-    pub(crate) const OLDEST: Self =
-        Self { supported: Level::One.number(), holds: false, lacks_space: false, seat: None };
 }
 
 pub(super) fn encode<T: Serialize>(message: &T) -> Bytes {
@@ -79,13 +72,10 @@ mod tests {
 
     #[test]
     fn messages_have_a_fixed_encoding() {
-        assert_eq!(&encode(&Question::V1(QuestionKind::SupportedLevel))[..], [0, 0]);
-        assert_eq!(&encode(&Question::V1(QuestionKind::Hold(true)))[..], [0, 1, 1]);
-        assert_eq!(&encode(&LevelReply::V1(REPORT))[..], [0, 2, 0, 0, 1, 3]);
-        assert_eq!(&encode(&Question::V2(QuestionKind::SupportedLevel))[..], [1, 0]);
-        let standby = StandbyReport { replaces: Some(false), is_standby: true, zone: Some("z".repeat(32)) };
-        let reply = encode(&LevelReply::V2(REPORT, standby));
-        assert_eq!(reply[..11], [1, 2, 0, 0, 1, 3, 1, 0, 1, 1, 32]);
-        assert!(reply.len() < 64, "the longest reply has {} bytes", reply.len());
+        assert_eq!(&encode(&Question::V2(QuestionKind::Trust(NodeId::new(4).unwrap())))[..], [1, 2, 4]);
+        assert_eq!(encode(&Question::V3(QuestionKind::Hold(true), [7; 16]))[..4], [2, 1, 1, 7]);
+        let standby = StandbyReport { replaces: Some(false), is_standby: true, zone: Some("z".to_owned()) };
+        let reply = LevelReply::V3 { level: REPORT, standby, sync_ms: 5, presence: None };
+        assert_eq!(&encode(&reply)[..], [2, 2, 0, 0, 1, 3, 1, 0, 1, 1, 1, b'z', 5, 0]);
     }
 }

@@ -12,39 +12,28 @@ use aegis_peers::NodeId;
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
 
-use crate::admission::AdmissionControl;
 use crate::replica::LedgerReplica;
 use crate::validators::validator_links::ValidatorLinks;
 
 pub(super) type Nonce = [u8; 16];
 
-/// The seat that a member has claimed in its last report.
-#[derive(Clone, Copy)]
-pub(super) enum SeatClaim {
-    Proved(PublicKey),
-    /// The word of a version that cannot prove it.
-    Said(SeatNo),
-}
-
 pub(super) struct SeatHolders {
     genesis: Arc<Genesis>,
     raft: Arc<RaftNode>,
     store: Store,
-    admission: Arc<AdmissionControl>,
     own: ValidatorLinks,
-    claims: Mutex<BTreeMap<NodeId, SeatClaim>>,
+    /// The key that each member has proved in its last report.
+    keys: Mutex<BTreeMap<NodeId, PublicKey>>,
 }
 
 impl SeatHolders {
     pub(super) fn new(genesis: Arc<Genesis>, replica: &LedgerReplica) -> Self {
-        let (raft, admission) = (Arc::clone(&replica.raft), Arc::clone(&replica.admission));
         Self {
             genesis,
-            raft,
+            raft: Arc::clone(&replica.raft),
             store: replica.store.clone(),
-            admission,
             own: replica.validators.clone(),
-            claims: Mutex::default(),
+            keys: Mutex::default(),
         }
     }
 
@@ -62,39 +51,34 @@ impl SeatHolders {
         PresenceChallenge { cluster: identity.cluster_id, incarnation: identity.incarnation, node, nonce }
     }
 
-    pub(super) fn own_number(&self) -> Option<SeatNo> {
-        Some(self.working().first()?.status()?.seat)
-    }
-
     pub(super) fn prove(&self, nonce: Nonce) -> Option<SeatPresence> {
         self.working().first()?.prove_presence(&self.challenge(self.raft.id(), nonce))
     }
 
-    pub(super) fn verify(&self, node: NodeId, nonce: Nonce, presence: &SeatPresence) -> Option<SeatClaim> {
-        let claim = SeatClaim::Proved(self.challenge(node, nonce).verify(presence)?);
-        if let Some((own, seat)) = self.own.handles().first().zip(self.seat_of(claim, &self.seats())) {
+    pub(super) fn verify(&self, node: NodeId, nonce: Nonce, presence: &SeatPresence) -> Option<PublicKey> {
+        let key = self.challenge(node, nonce).verify(presence)?;
+        if let Some((own, seat)) = self.own.handles().first().zip(seat_of(key, &self.seats())) {
             own.notice_presence(seat, presence);
         }
-        Some(claim)
+        Some(key)
     }
 
-    /// Returns true if the claim gives the node a seat.
-    pub(super) fn record(&self, node: NodeId, claim: Option<SeatClaim>) -> bool {
-        match claim {
-            Some(claim) => self.claims.lock().insert(node, claim),
-            None => self.claims.lock().remove(&node),
+    /// Returns true if the key gives the node a seat.
+    pub(super) fn record(&self, node: NodeId, key: Option<PublicKey>) -> bool {
+        match key {
+            Some(key) => self.keys.lock().insert(node, key),
+            None => self.keys.lock().remove(&node),
         };
-        claim.is_some_and(|claim| self.seat_of(claim, &self.seats()).is_some())
+        key.is_some_and(|key| seat_of(key, &self.seats()).is_some())
     }
 
     /// Returns the seats of the newest committee for which this node, or a member that answers it, would sign.
     pub(super) fn by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
         let (seats, members) = (self.seats(), self.raft.members());
         let own = self.working().into_iter().filter_map(|it| it.signing_key());
-        let own = own.map(|key| (self.raft.id(), SeatClaim::Proved(key)));
-        let others = self.claims.lock().clone().into_iter().filter(|(node, _)| members.iter().any(|it| it.id == *node));
-        let held =
-            own.chain(others).filter_map(|(node, claim)| Some((NodeNumber(node.get()), self.seat_of(claim, &seats)?)));
+        let own = own.map(|key| (self.raft.id(), key));
+        let others = self.keys.lock().clone().into_iter().filter(|(node, _)| members.iter().any(|it| it.id == *node));
+        let held = own.chain(others).filter_map(|(node, key)| Some((NodeNumber(node.get()), seat_of(key, &seats)?)));
         let mut held = Vec::from_iter(held);
         held.sort_unstable();
         held
@@ -105,12 +89,8 @@ impl SeatHolders {
         let committee = query::newest_committee(&self.store.view(), &self.genesis).ok().flatten();
         committee.map(|committee| committee.seats).unwrap_or_default()
     }
+}
 
-    fn seat_of(&self, claim: SeatClaim, seats: &[SeatRecord]) -> Option<SeatNo> {
-        let found = (0..).map(SeatNo).zip(seats).find(|(number, seat)| match claim {
-            SeatClaim::Proved(key) => *seat.public_key.public_key() == key,
-            SeatClaim::Said(said) => *number == said && !self.admission.level().proves_seats(),
-        });
-        found.map(|(number, _)| number)
-    }
+fn seat_of(key: PublicKey, seats: &[SeatRecord]) -> Option<SeatNo> {
+    (0..).map(SeatNo).zip(seats).find(|(_, seat)| *seat.public_key.public_key() == key).map(|(number, _)| number)
 }

@@ -196,7 +196,7 @@ impl Sampler {
             disk_forecast: DiskForecast::default(),
             recent_syncs: RecentSyncs::default(),
             committee: CommitteeMetrics::default(),
-            // This metric exists even before the alarm is first raised, as in older versions.
+            // This metric exists even before the alarm is first raised.
             alarms: HashSet::from(["low_space".to_owned()]),
             peers: Vec::new(),
         }

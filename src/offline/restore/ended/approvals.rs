@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use aegis_answers::quoted;
 use aegis_ledger::{
-    ApprovalRuleRecord, Archive, ArchiveError, Change, Demand, Level, Name, Record as _, SpaceId, Table, Tier, TierSet,
+    ApprovalRuleRecord, Archive, ArchiveError, Change, Demand, Name, Record as _, SpaceId, Table, Tier, TierSet,
     TiersRecord, key, query,
 };
 
@@ -15,7 +15,7 @@ use super::tables::States;
 use super::typed::list;
 use super::{LaterChanges, RepeatedRow};
 
-pub(super) fn compare(states: States<'_>, level: Level, found: &mut LaterChanges) -> Result<(), ArchiveError> {
+pub(super) fn compare(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     let spaces = names_of_spaces(states.before)?;
     let (mut before, after) = (newest_rules(states.before)?, newest_rules(states.after)?);
     for (id, after) in after {
@@ -25,16 +25,15 @@ pub(super) fn compare(states: States<'_>, level: Level, found: &mut LaterChanges
         }
     }
     for (id, space) in &spaces {
-        compare_requirement(states, level, id.as_ref(), space, found)?;
-        compare_tiers(states, level, id.as_ref(), space, found)?;
-        compare_demands(states, level, id.as_ref(), space, found)?;
+        compare_requirement(states, id.as_ref(), space, found)?;
+        compare_tiers(states, id.as_ref(), space, found)?;
+        compare_demands(states, id.as_ref(), space, found)?;
     }
     Ok(())
 }
 
 fn compare_demands(
     states: States<'_>,
-    level: Level,
     id: Option<&SpaceId>,
     space: &SpaceName,
     found: &mut LaterChanges,
@@ -49,9 +48,6 @@ fn compare_demands(
         if !after.contains(&(demand, name.clone())) {
             let advice = space.by_owner(&format!("{act} {name} --lift"));
             found.left.push(format!("{what} was lifted; {advice}"));
-        } else if !Table::Demands.exists_at(level) {
-            let advice = space.by_owner(&format!("{act} {name}"));
-            found.left.push(format!("{what} needs a higher level; then {advice}"));
         } else {
             let change = Change { table: Table::Demands, key: demand.key(id, name), value: Some(Vec::new()) };
             found.rows.push(RepeatedRow { what, change });
@@ -134,20 +130,15 @@ fn strictest(before: &ApprovalRuleRecord, after: &ApprovalRuleRecord) -> Approva
 
 fn compare_requirement(
     states: States<'_>,
-    level: Level,
     id: Option<&SpaceId>,
     space: &SpaceName,
     found: &mut LaterChanges,
 ) -> Result<(), ArchiveError> {
     let what = format!("the requirement that approvals{} follow a rule", space.suffix());
     match (query::requires_rules(states.before, id)?, query::requires_rules(states.after, id)?) {
-        (false, true) if Table::RuledSpaces.exists_at(level) => {
+        (false, true) => {
             let change = Change { table: Table::RuledSpaces, key: key::of_space(id), value: Some(Vec::new()) };
             found.rows.push(RepeatedRow { what, change });
-        }
-        (false, true) => {
-            let advice = space.by_owner("approval require-rules");
-            found.left.push(format!("{what} needs a higher level; then {advice}"));
         }
         (true, false) => {
             let advice = space.by_owner("approval allow-any-approvers");
@@ -160,7 +151,6 @@ fn compare_requirement(
 
 fn compare_tiers(
     states: States<'_>,
-    level: Level,
     id: Option<&SpaceId>,
     space: &SpaceName,
     found: &mut LaterChanges,
@@ -178,7 +168,7 @@ fn compare_tiers(
             continue;
         }
         let what = what(&later);
-        if !Table::Tiers.exists_at(level) || earlier.is_some_and(|it| !is_as_strict(&later, it)) {
+        if earlier.is_some_and(|it| !is_as_strict(&later, it)) {
             found.left.push(format!("{what} were changed; {}", space.by_owner(&set_tiers(&later))));
             continue;
         }

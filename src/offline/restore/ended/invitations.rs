@@ -2,8 +2,7 @@
 
 use aegis_ledger::acts::RevokeInvitation;
 use aegis_ledger::{
-    Archive, ArchiveError, Command, InvitationEnd, InvitationPurpose, InvitationsRecord, Level, RecordedInvitation,
-    query,
+    Archive, ArchiveError, Command, InvitationEnd, InvitationPurpose, InvitationsRecord, RecordedInvitation, query,
 };
 
 use super::{EndedRight, LaterChanges};
@@ -17,7 +16,6 @@ fn is_revoked(invitation: &RecordedInvitation) -> bool {
 /// joined after the snapshot can use their link again, unless they were removed.
 pub(super) fn compare_invitations(
     before: &dyn Archive,
-    level: Level,
     after: &InvitationsRecord,
     is_removed: bool,
     found: &mut LaterChanges,
@@ -33,7 +31,7 @@ pub(super) fn compare_invitations(
     }
     let has_open = known.last().is_some_and(|last| last.end.is_none());
     let what = format!("invitation of {id}");
-    if level.records_invitations() && (has_open || !is_member) {
+    if has_open || !is_member {
         let act = RevokeInvitation { agent: id.clone() };
         let command = Command::Act(act.into());
         found.endings.push(EndedRight { what, command });

@@ -103,7 +103,7 @@ impl LaterState {
         let core = query::core(before)?;
         found.cancelled.clone_from(&self.cancelled);
         rights::compare(states, &core, found)?;
-        approvals::compare(states, core.level, found)?;
+        approvals::compare(states, found)?;
         spaces::compare(states, found)?;
         decided::compare(states, genesis, found)?;
         found.left.extend(audit::listed(self.uncompared.iter()));

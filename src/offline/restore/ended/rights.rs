@@ -8,8 +8,7 @@ use aegis_ledger::acts::RevokeRequest;
 use aegis_ledger::acts::{DismissOperator, EndKey, GrantRole, LeaveGroup};
 use aegis_ledger::{
     AgentId, AgentRecord, AgentSummary, Archive, ArchiveError, Change, Command, CoreRecord, DelegationRecord,
-    InvitationsRecord, LedgerTime, Level, Name, OrderSeqRecord, Record, Role, Standing, TokenNo, TokenRecord, key,
-    query,
+    InvitationsRecord, LedgerTime, Name, OrderSeqRecord, Record, Role, Standing, TokenNo, TokenRecord, key, query,
 };
 use aegis_ledger::{ProposalNo, Table};
 
@@ -36,7 +35,7 @@ pub(super) fn compare(states: States<'_>, core: &CoreRecord, found: &mut LaterCh
         };
         let is_earlier = |end: &_| before.until.is_none_or(|old| *end < old);
         if let Some(end) = after.until.filter(is_earlier) {
-            found.rows.push(end_delegation(key, before, end, core.level));
+            found.rows.push(end_delegation(key, before, end));
         }
     }
 
@@ -46,17 +45,13 @@ pub(super) fn compare(states: States<'_>, core: &CoreRecord, found: &mut LaterCh
             continue;
         }
         let what = format!("request {proposal}, which was revoked");
-        if !Table::RevokedRequests.exists_at(core.level) {
-            found.name(&format!("{what}, needs a higher level"), RevokeRequest { proposal })
-        } else {
-            found.repeat(what, RevokeRequest { proposal })
-        }
+        found.repeat(what, RevokeRequest { proposal });
     }
 
     InvitationsRecord::each(after, &[], None, |_, later| {
         let agent = query::agent(after, &later.agent)?;
         let is_removed = agent.is_some_and(|agent| agent.standing.is_final());
-        compare_invitations(before, core.level, &later, is_removed, found)
+        compare_invitations(before, &later, is_removed, found)
     })?;
     let mut reported = 0_u64;
     for RowPair { before, after, .. } in states.changed::<AgentRecord>()? {
@@ -95,11 +90,7 @@ pub(super) fn revoke_delegation(key: Vec<u8>, delegation: &DelegationRecord) -> 
     }
 }
 
-/// Lets a delegation end at the given time, or revokes it if the level cannot store an end.
-fn end_delegation(key: Vec<u8>, mut delegation: DelegationRecord, end: LedgerTime, level: Level) -> RepeatedRow {
-    if !level.ends_delegations() {
-        return revoke_delegation(key, &delegation);
-    }
+fn end_delegation(key: Vec<u8>, mut delegation: DelegationRecord, end: LedgerTime) -> RepeatedRow {
     delegation.until = Some(end);
     let name = delegation_name(&delegation);
     RepeatedRow { what: format!("{name}, which ends at {}", end.rfc3339()), change: delegation.put_row(key) }

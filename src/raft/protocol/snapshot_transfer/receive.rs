@@ -254,8 +254,7 @@ impl TransferReceiver {
     }
 }
 
-/// Waits a while for the end of an installation. A leader of an older version cannot decode
-/// [`SnapshotResult::Installing`]; it offers the file again, and so gets here again.
+/// Waits a while for the end of an installation.
 async fn outcome(transfer: &mut Option<Transfer>) -> StepResult {
     let Some(Transfer::Installing { task, .. }) = transfer else {
         return Ok(FROM_THE_START);

@@ -30,10 +30,6 @@ impl Admission for NoPoison {
         self.distrusted != Some(node)
     }
 
-    fn forwards_credentials(&self) -> bool {
-        true
-    }
-
     fn doubts_learners(&self) -> bool {
         false
     }

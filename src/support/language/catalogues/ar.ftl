@@ -288,8 +288,6 @@ ballot-add = إضافة
 
 ## check
 
-check-later-start-hidden = تأجيل البدء وإخفاء الإجابات وتكرار التصويت تحتاج إلى إصدار أحدث من هذه المنظومة.
-check-these-settings-count = إعدادات الفرز هذه تحتاج إلى إصدار أحدث من هذه المنظومة.
 check-schedule-voting = جدولة التصويت
 check-publish-without-opening = نشر دون فتح التصويت
 check-check-your-proposal = راجع مقترحك
@@ -1226,7 +1224,6 @@ live-load-again = إعادة التحميل
 ## look
 
 look-change-look = تغيير المظهر
-look-groups-can-their = يمكن أن يكون للمجموعات مظهر خاص بعد أن يرقّي المشغِّل المنظومة.
 look-your-change-saved = حُفظ تغييرك.
 look-title = العنوان
 look-name-your-group = اسم مجموعتك، ويظهر أعلى كل صفحة وفي رسائل البريد.
@@ -1659,7 +1656,6 @@ member-weights-in-categories = تُستخدم الأوزان في التصويت
 member-you-not-voted = لم تصوّت في هذه التصويتات المفتوحة. يبقى نصابها كما هو.
 member-they-not-voted = لم يصوّت هذا العضو في هذه التصويتات المفتوحة. هذا لا يخفض النصاب، وقد ينتهي التصويت فورًا إن كان لا ينتظر غيره.
 member-their-delegate-counts = لا يُحتسب صوت مفوَّضه عنه إلا إذا كان المفوَّض قد صوّت بالفعل.
-member-their-delegate-still = يظل مفوَّضه يصوّت عنه.
 member-you-only-owner = أنت المالك الوحيد. من دون مالك لن يستطيع أي عضو منح الأدوار أو إزالة أحد أو مراجعة طعن.
 member-first-open-members = افتح أولًا صفحة <a>الأعضاء</a>، واجعل شخصًا آخر مالكًا.
 member-members = الأعضاء

@@ -271,8 +271,6 @@ ballot-add = Hinzufügen
 
 ## check
 
-check-later-start-hidden = Ein späterer Beginn, verborgene Antworten und wiederkehrende Abstimmungen brauchen eine neuere Version dieses Clusters.
-check-these-settings-count = Diese Einstellungen für die Auszählung brauchen eine neuere Version dieses Clusters.
 check-schedule-voting = Abstimmung planen
 check-publish-without-opening = Nur veröffentlichen
 check-check-your-proposal = Prüfen Sie Ihren Antrag
@@ -1102,7 +1100,6 @@ live-load-again = Neu laden
 ## look
 
 look-change-look = Aussehen ändern
-look-groups-can-their = Gruppen können ihr eigenes Aussehen wählen, sobald der Betreiber den Cluster aktualisiert hat.
 look-your-change-saved = Ihre Änderung ist gespeichert.
 look-title = Titel
 look-name-your-group = Der Name Ihrer Gruppe, oben auf jeder Seite und in E-Mails.
@@ -1493,7 +1490,6 @@ member-weights-in-categories = Stimmgewichte zählen nur in diesen Kategorien: {
 member-you-not-voted = In diesen laufenden Abstimmungen haben Sie nicht abgestimmt. Deren Quorum bleibt unverändert.
 member-they-not-voted = In diesen laufenden Abstimmungen hat das Mitglied nicht abgestimmt. Das Quorum sinkt dadurch nicht, und eine Abstimmung kann sofort enden, wenn sie nur auf dieses Mitglied wartet.
 member-their-delegate-counts = die Stimme der Vertretung zählt für das Mitglied nur, wenn sie schon abgegeben ist.
-member-their-delegate-still = die Vertretung stimmt weiterhin im Namen des Mitglieds ab.
 member-you-only-owner = Nur Sie haben die Rolle „Inhaber“. Ohne Inhaber könnte kein Mitglied Rollen vergeben, jemanden entfernen oder einen Einspruch prüfen.
 member-first-open-members = Öffnen Sie zuerst <a>Mitglieder</a>, und geben Sie jemand anderem die Rolle „Inhaber“.
 member-members = Mitglieder

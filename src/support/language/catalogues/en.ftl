@@ -274,8 +274,6 @@ ballot-add = Add
 
 ## check
 
-check-later-start-hidden = A later start, hidden answers and repeated votes need a newer version of this cluster.
-check-these-settings-count = These settings for the count need a newer version of this cluster.
 check-schedule-voting = Schedule voting
 check-publish-without-opening = Publish it without opening
 check-check-your-proposal = Check your proposal
@@ -1105,7 +1103,6 @@ live-load-again = Load it again
 ## look
 
 look-change-look = Change the look
-look-groups-can-their = Groups can have their own look after the operator has upgraded the cluster.
 look-your-change-saved = Your change is saved.
 look-title = Title
 look-name-your-group = The name of your group, at the top of every page and in mails.
@@ -1490,7 +1487,6 @@ member-weights-in-categories = Only { $categories } votes use weights, unless vo
 member-you-not-voted = You have not voted in these open votes. Their quorum stays as it is.
 member-they-not-voted = They have not voted in these open votes. This does not lower the quorum, and a vote can end at once if it waits only for them.
 member-their-delegate-counts = their delegate counts for them only if the delegate has voted already.
-member-their-delegate-still = their delegate still votes for them.
 member-you-only-owner = You are the only owner. Without one, no member could give roles, remove somebody or review an appeal.
 member-first-open-members = First open <a>Members</a>, and make somebody else an owner.
 member-members = Members

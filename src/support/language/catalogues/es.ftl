@@ -268,8 +268,6 @@ ballot-add = Añadir
 
 ## check
 
-check-later-start-hidden = El inicio posterior, las respuestas ocultas y las votaciones repetidas requieren una versión más reciente de este clúster.
-check-these-settings-count = Estos ajustes del recuento requieren una versión más reciente de este clúster.
 check-schedule-voting = Programar la votación
 check-publish-without-opening = Publicar sin abrir
 check-check-your-proposal = Revise su propuesta
@@ -1099,7 +1097,6 @@ live-load-again = Volver a cargar
 ## look
 
 look-change-look = Cambiar el aspecto
-look-groups-can-their = Los grupos podrán tener su propio aspecto cuando el operador actualice el clúster.
 look-your-change-saved = Se ha guardado su cambio.
 look-title = Título
 look-name-your-group = El nombre de su grupo, en lo alto de cada página y en los correos.
@@ -1496,7 +1493,6 @@ member-weights-in-categories = Solo usan pesos las votaciones de categoría { $c
 member-you-not-voted = Usted no ha votado en estas votaciones abiertas. El cuórum no cambia.
 member-they-not-voted = Esta persona no ha votado en estas votaciones abiertas. Esto no reduce el cuórum, y una votación puede terminar de inmediato si solo falta su voto.
 member-their-delegate-counts = el voto de su delegado solo cuenta por esta persona si el delegado ya ha votado.
-member-their-delegate-still = su delegado sigue votando en su nombre.
 member-you-only-owner = No hay más titular que usted. Sin titular, ningún miembro podría asignar roles, dar de baja a alguien ni revisar una apelación.
 member-first-open-members = Abra primero <a>Miembros</a> y nombre titular a otra persona.
 member-members = Miembros

@@ -271,8 +271,6 @@ ballot-add = Ajouter
 
 ## check
 
-check-later-start-hidden = L’ouverture différée, les réponses masquées et les votes répétés demandent une version plus récente de ce cluster.
-check-these-settings-count = Ces paramètres de décompte demandent une version plus récente de ce cluster.
 check-schedule-voting = Programmer le vote
 check-publish-without-opening = Publier sans ouvrir le vote
 check-check-your-proposal = Vérifiez votre proposition
@@ -1114,7 +1112,6 @@ live-load-again = La recharger
 ## look
 
 look-change-look = Modifier l’apparence
-look-groups-can-their = Les groupes pourront avoir leur propre apparence quand l’opérateur aura mis le cluster à niveau.
 look-your-change-saved = Votre modification est enregistrée.
 look-title = Titre
 look-name-your-group = Le nom de votre groupe, en haut de chaque page et dans les courriels.
@@ -1505,7 +1502,6 @@ member-weights-in-categories = Seuls les votes de catégorie { $categories } tie
 member-you-not-voted = Vous n’avez pas participé à ces votes ouverts. Leur quorum reste inchangé.
 member-they-not-voted = Cette personne n’a pas participé à ces votes ouverts. Cela n’abaisse pas le quorum, et un vote peut se terminer aussitôt s’il n’attend plus qu’elle.
 member-their-delegate-counts = son délégué ne compte pour elle que s’il a déjà voté.
-member-their-delegate-still = son délégué vote toujours en son nom.
 member-you-only-owner = Il n’y a pas d’autre responsable que vous. Sans responsable, aucun membre ne pourrait attribuer des rôles, retirer quelqu’un ou examiner un recours.
 member-first-open-members = Ouvrez d’abord <a>Membres</a> et nommez une autre personne responsable.
 member-members = Membres

@@ -173,9 +173,7 @@ impl Clients<'_> {
 
     /// In each vote, a member who has delegated leaves before or after the ballot of its delegate.
     async fn leave_club(&self) {
-        let Some(club) = &self.load.club else {
-            return;
-        };
+        let club = &self.load.club;
         let member = |n| (format!("{club}.a{n}").parse().unwrap(), secret(CLUB_KEYS + n));
         let ends_at = Instant::now() + self.load.duration;
         for leaver in (3..=CLUB_MEMBERS).take_while(|_| Instant::now() < ends_at) {

@@ -102,10 +102,6 @@ impl Admission for LyingAdmission {
         self.honest.admit(from, payload, credential)
     }
 
-    fn forwards_credentials(&self) -> bool {
-        self.honest.forwards_credentials()
-    }
-
     fn doubts_learners(&self) -> bool {
         self.honest.doubts_learners()
     }

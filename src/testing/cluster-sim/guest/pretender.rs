@@ -8,7 +8,7 @@ use std::time::Duration;
 use aegis_config::Config;
 use aegis_peers::{
     ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, NodeId, Peer, PeerError, PeerIdentity,
-    PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId,
+    PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, RefusalCode, StoreId,
 };
 use aegis_simulation::order::{Answers, Called, PretenderOrder, Requests};
 use aegis_simulation::pretender::{BARRIER, BUSY, FORWARD, V1, encode};
@@ -150,7 +150,7 @@ impl PeerService for FalseLeader {
             *requests.barriers.entry(from).or_default() += 1;
             return future::ok(encode(&(V1, answers.committed)).into()).boxed();
         }
-        future::err(PeerRefusal::failed("the pretender does not answer")).boxed()
+        future::err(PeerRefusal::new(RefusalCode::UnknownMethod, "the pretender does not answer")).boxed()
     }
 
     fn stream(&self, _: Peer, _: PeerMethod, _: FrameStream) -> BoxFuture<'static, Result<FrameStream, PeerRefusal>> {

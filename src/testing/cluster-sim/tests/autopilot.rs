@@ -13,7 +13,7 @@ fn voters(status: &Value) -> Vec<u64> {
 
 fn await_standby(cluster: &mut Cluster, node: u64) {
     cluster.until("the standby is ready", |cluster| {
-        let status: Value = serde_json::from_str(&cluster.cli("-o json autopilot").stdout).ok()?;
+        let status: Value = serde_json::from_str(&cluster.cli("-o json cluster autopilot").stdout).ok()?;
         let mut standbys = status["standbys"].as_array()?.iter();
         standbys.any(|it| it["node"] == node && it["ready"] == true).then_some(())
     });
@@ -34,10 +34,10 @@ fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
     cluster.set("autopilot.replace", true);
     cluster.set("autopilot.wait_s", 5);
     // The next level waits for all members.
-    cluster.set("cluster.level", 2);
+    cluster.set("cluster.level", 9);
     cluster.begin();
     cluster.until("all nodes answer", |cluster| {
-        let text = cluster.cli_ok("autopilot");
+        let text = cluster.cli_ok("cluster autopilot");
         text.starts_with("All voting nodes answer.\nThere is no standby.").then_some(())
     });
     let added = add_standby(&mut cluster);
@@ -47,7 +47,7 @@ fn a_dead_voter_is_replaced_and_returns_as_a_standby() {
     cluster.shown(added, "/status", |it| voters(it) == [1, 3, 4]);
     cluster.until("the replaced node keeps the level back", |cluster| {
         let status = cluster.cli_ok("status");
-        status.contains("level 3 is held back: node 2 does not answer").then_some(())
+        status.contains("level 10 is held back: node 2 does not answer").then_some(())
     });
     cluster.start(2);
     await_standby(&mut cluster, 2);
@@ -66,7 +66,7 @@ fn at_first_the_autopilot_only_says_what_it_would_do_and_how_to_move_a_seat() {
     cluster.kill(2);
     cluster.logged(1, "would replace a voting node now");
     let text = cluster.until("the replacement is due", |cluster| {
-        let text = cluster.cli("autopilot").stdout;
+        let text = cluster.cli("cluster autopilot").stdout;
         (text.contains("Node 5 would get its vote now.") && text.contains("rotate-key")).then_some(text)
     });
     // The witness, node 4, is no standby.

@@ -41,9 +41,9 @@ fn wait_until_done(cluster: &mut Cluster, number: u32) {
 }
 
 #[test]
-fn migrations_and_deletions_survive_crashes_and_a_restore() {
+fn a_raise_and_deletions_survive_crashes_and_a_restore() {
     let mut cluster = Cluster::with_committee();
-    cluster.set("cluster.level", 6);
+    cluster.set("cluster.level", 9);
     cluster.set("storage.cleaning_interval_s", 1);
     cluster.keep_entries(20);
     cluster.begin();
@@ -53,7 +53,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     let mut document = proposal(WORD, 30 * DAY.as_secs());
     document["space"] = json!(club);
     let open = cluster.post(1, "/proposals", &document).is(201)["proposal_id"].clone();
-    cluster.cli_ok("snapshot save level-6");
+    cluster.cli_ok("snapshot save level-9");
 
     cluster.spawn_cli("cluster level raise");
     crash_leader_after(&mut cluster, 1, 1);
@@ -62,7 +62,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     assert_tables_agree(&mut cluster);
 
     cluster.cli_ok("space export default --dir out");
-    cluster.cli_ok("act set-ballot-retention default --days 7");
+    cluster.cli_ok("erasure set-ballot-retention default --days 7");
     let later = cluster.decide(1, "Door");
     cluster.certificate(1, &later);
     let said = cluster.cli_ok("space record-export default --dir out");
@@ -110,7 +110,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     wait_until_done(&mut cluster, 1);
     check(&mut cluster);
 
-    cluster.restore("level-6");
+    cluster.restore("level-9");
     cluster.get(1, "/spaces/club").is(404);
 }
 
@@ -149,7 +149,7 @@ fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
     cluster.cli_ok("space delete club");
     cluster.skip(8 * DAY);
     wait_until_done(&mut cluster, 1);
-    cluster.cli_ok("agent token a1 --out a1.token");
+    cluster.cli_ok("token create --agent a1 --out a1.token");
     let said = cluster.cli("audit verify --token-file a1.token").stderr;
     assert!(said.contains("a private or deleted space"), "{said}");
 }
@@ -161,7 +161,7 @@ fn an_export_asks_again_for_a_refused_bundle_and_names_those_that_stay_missing()
     for proposal in [&refused, &erased] {
         cluster.certificate(1, proposal);
     }
-    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.cli_ok(&format!("erasure erase-proposal {erased}"));
     cluster.skip(8 * DAY);
     wait_until_done(&mut cluster, 1);
     cluster.cli_ok("space export default --dir out");
@@ -197,14 +197,14 @@ fn a_seat_returns_after_the_ballots_that_it_missed_are_deleted() {
     cluster.set("storage.cleaning_interval_s", 30 * DAY.as_secs());
     cluster.begin();
     let erased = cluster.decide(1, WORD);
-    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.cli_ok(&format!("erasure erase-proposal {erased}"));
     cluster.skip(8 * DAY);
     cluster.logged(1, "erased texts were removed");
 
     cluster.kill(4);
     let missed = cluster.decide(1, "Roof");
     cluster.certificate(1, &missed);
-    cluster.cli_ok("act set-ballot-retention default --days 7");
+    cluster.cli_ok("erasure set-ballot-retention default --days 7");
     cluster.cli_ok("space export default --dir out");
     cluster.cli_ok("space record-export default --dir out");
     for status in ["waiting", "done"] {

@@ -80,8 +80,8 @@ fn an_export_has_what_a_deletion_removes() {
         let said = cluster.cli("space delete board").stderr;
         assert!(said.contains("still vote on prop_1") && said.contains("no export"), "{said}");
         assert!(cluster.cli_ok("space list").contains("to be deleted by erasure_1"));
-        assert!(cluster.cli_ok("act erasures").contains("space board"));
-        cluster.cli_ok("act withdraw-erasure erasure_1");
+        assert!(cluster.cli_ok("erasure list").contains("space board"));
+        cluster.cli_ok("erasure withdraw erasure_1");
         let let_orders_act = |cluster: &mut Cluster| {
             for _ in 0..3 {
                 cluster.skip(minutes(8 * 24 * 60));
@@ -98,7 +98,7 @@ fn an_export_has_what_a_deletion_removes() {
 
         let before = rows(cluster);
         for (order, removed) in
-            [("act set-ballot-retention board --days 7", Table::Ballots), ("space delete board", Table::Documents)]
+            [("erasure set-ballot-retention board --days 7", Table::Ballots), ("space delete board", Table::Documents)]
         {
             cluster.cli_ok(order);
             let_orders_act(cluster);

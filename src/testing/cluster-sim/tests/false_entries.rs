@@ -11,7 +11,7 @@ use aegis_simulation::pretender::{LogRecord, Pretender, entry};
 use aegis_testkit::secret;
 use serde_json::json;
 
-use crate::support::{HOUR_MS, WITNESS, assert_tables_agree, begun, vote_of_an_hour};
+use crate::support::{HOUR_MS, assert_tables_agree, begun, vote_of_an_hour};
 
 const PROPOSAL: ProposalNo = ProposalNo(1);
 
@@ -70,14 +70,7 @@ fn commands(cluster: &mut Cluster, terms: &BallotTerms) -> Vec<Command> {
 
 #[test]
 fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
-    assert!(forward_all(7) > 150);
-    assert!(forward_all(8) < 20);
-}
-
-/// Returns the number of entries that have reached the ledger.
-fn forward_all(level: u32) -> u32 {
     let mut cluster = Cluster::with_committee();
-    cluster.hold_at_level(level);
     let terms = vote_of_an_hour(&mut cluster);
     let liar = Pretender::replace(&mut cluster, 3);
     let (term, commands) = (liar.last.0, commands(&mut cluster, &terms));
@@ -111,7 +104,7 @@ fn forward_all(level: u32) -> u32 {
         (Outcome::Rejected, u64::from(AGENTS), 1)
     );
     assert_tables_agree(&mut cluster);
-    applied
+    assert!(applied < 20, "{applied} entries have reached the ledger");
 }
 
 #[test]
@@ -135,19 +128,4 @@ fn no_node_reports_the_cleaning_of_another() {
         liar.forward(&mut cluster, 1, keyed(Principal::System, Command::ReportCleaning { node, index }))
     });
     assert!(!of_another && own);
-}
-
-/// Below level 7, the ledger answers the second entry with the receipt of the first one.
-#[test]
-fn a_ballot_behind_a_stored_answer_is_submitted_again() {
-    let mut cluster = Cluster::with_committee();
-    cluster.hold_at_level(6);
-    let terms = vote_of_an_hour(&mut cluster);
-    let liar = Pretender::replace(&mut cluster, WITNESS);
-    let [first, hidden] = [3, 4].map(|voter| cast(&mut cluster, &terms, voter, voter));
-    for command in [first, hidden.clone()] {
-        assert!(liar.forward(&mut cluster, 1, keyed(Principal::Voters, command)));
-    }
-    liar.announce(&mut cluster, entry(Principal::Voters, hidden));
-    cluster.shown(2, "/proposals/prop_1/results", |it| it["results"]["total_votes"] == 4);
 }

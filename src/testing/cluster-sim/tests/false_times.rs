@@ -9,7 +9,7 @@ use aegis_simulation::pretender::{LogRecord, Pretender};
 use serde_json::{Value, json};
 
 use crate::support::{
-    HOUR_MS, MINUTE_MS, WITNESS, assert_first_round_is_contested, begun, minutes, seconds, vote_of_an_hour, with_store,
+    HOUR_MS, MINUTE_MS, WITNESS, assert_first_round_is_contested, begun, minutes, vote_of_an_hour, with_store,
 };
 
 /// The ticks that end a vote whose deadline is at this time, and its grace period.
@@ -63,25 +63,6 @@ fn a_vote_that_was_ended_early_turns_nobody_away_and_is_repeated() {
     cluster.approve(2, &again);
     let statement = cluster.certified(2, "prop_1");
     assert_eq!((statement.outcome, statement.round), (Outcome::Approved, 2));
-}
-
-#[test]
-fn below_level_7_a_vote_that_was_ended_early_is_certified_at_its_time() {
-    let mut cluster = Cluster::with_committee();
-    cluster.hold_at_level(6);
-    vote_of_an_hour(&mut cluster);
-    end_early(&mut cluster, HOUR_MS);
-    cluster.start(WITNESS);
-    for node in 2..=4 {
-        cluster.logged(node, "a closing is ahead of this node's clock");
-    }
-    cluster.decide(2, "Later");
-    cluster.run_for(seconds(3));
-    assert_eq!(cluster.get(2, "/proposals/prop_1").is(200)["certified"], false);
-
-    cluster.skip(minutes(62));
-    assert_eq!(cluster.certified(2, "prop_1").round, 1);
-    cluster.certificate(2, "prop_2");
 }
 
 #[test]
@@ -162,8 +143,8 @@ fn appealable_request(cluster: &mut Cluster) -> String {
     policy["appeal_window_s"] = json!(600);
     policy["implementation_delay_s"] = json!(0);
     std::fs::write(cluster.world.path("policy.json"), policy.to_string()).unwrap();
-    for act in ["install-policy policy.json", "allow-signers", "allow-secret-votes"] {
-        cluster.cli_ok(&format!("act {act}"));
+    for command in ["policy install policy.json", "signer allow", "policy allow-secret-votes"] {
+        cluster.cli_ok(command);
     }
     let definition = cluster.cli_ok("signer create deploy --kind jwt --of a1,a2,a3 --category standard");
     approve_as_signer(cluster, &definition);
@@ -173,7 +154,7 @@ fn appealable_request(cluster: &mut Cluster) -> String {
         let keys = &it["joint_keys"];
         keys["has_signing_key"] == true && keys["lacking_shares"] == 0 && keys["ready"].as_u64() > Some(0)
     });
-    let request = cluster.cli_ok(r#"seal deploy --action {"pay":1} --for 1h --detach"#);
+    let request = cluster.cli_ok(r#"signer request deploy --action {"pay":1} --for 1h --detach"#);
     approve_as_signer(cluster, &request);
     request
 }
@@ -251,7 +232,7 @@ fn a_false_time_decrypts_nothing_signs_nothing_and_ends_no_private_vote() {
 
     // The ledger lets the request be carried out. All seats have seen that when they have made a later signature.
     cluster.cli_ok(&format!("proposals execute {request}"));
-    cluster.cli_ok(&format!("seal decisions {request} --timeout 120"));
+    cluster.cli_ok(&format!("signer request decisions {request} --timeout 120"));
     let path = format!("/proposals/{request}/signature");
     let signature = cluster.get(2, &path).is(200);
     assert_eq!(signature["missing_seats"], json!(["node-1", "node-2", "node-3", "node-4"]), "{signature}");

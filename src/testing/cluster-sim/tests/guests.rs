@@ -13,7 +13,7 @@ use crate::support::{assert_tables_agree, begun};
 fn removals_after_import(cluster: &mut Cluster, voters: u32) -> usize {
     let election = format!("2 1\n{voters} 1 2 0\n0\n\"Tea\"\n\"Coffee\"\n\"What to drink\"\n");
     fs::write(cluster.world.path("tea.blt"), election).unwrap();
-    let proposal = cluster.cli_ok("import election tea.blt --registrar-key c/operator/registrar.pem");
+    let proposal = cluster.cli_ok("election import tea.blt --registrar-key c/operator/registrar.pem");
     assert_eq!(cluster.certified(2, &proposal).ballots_count, u64::from(voters));
     removals(cluster)
 }
@@ -33,13 +33,6 @@ fn removals(cluster: &mut Cluster) -> usize {
 fn an_import_removes_its_voters_in_batches() {
     let mut cluster = begun(Cluster::with_committee());
     assert_eq!(removals_after_import(&mut cluster, 101), 2);
-}
-
-#[test]
-fn at_level_6_an_import_removes_its_voters_one_by_one() {
-    let mut cluster = Cluster::with_committee();
-    cluster.hold_at_level(6);
-    assert_eq!(removals_after_import(&mut begun(cluster), 7), 7);
 }
 
 #[test]

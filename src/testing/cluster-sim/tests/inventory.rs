@@ -116,7 +116,7 @@ fn a_folder_with_later_drafts_has_writes_that_exist_nowhere_else() {
     cluster.cli_ok("keygen ann.pem");
     cluster.cli_ok("agent register ann --key ann.pem");
     let draft = |cluster: &mut Cluster| {
-        cluster.cli_json("draft new --title Roof --agent ann --key ann.pem")["id"].as_str().unwrap().to_owned()
+        cluster.cli_json("draft create --title Roof --agent ann --key ann.pem")["id"].as_str().unwrap().to_owned()
     };
     let saved = draft(cluster);
     cluster.cli_ok("snapshot save old.aegis");

@@ -157,7 +157,7 @@ fn a_leader_that_drops_the_key_messages_of_one_seat_is_replaced() {
     let mut cluster = led_by_liar(2_000);
     let declined = Declined { key_messages_of: Some(1), ..Declined::default() };
     decline(&mut cluster, LIAR, declined);
-    cluster.cli_ok("act allow-secret-votes");
+    cluster.cli_ok("policy allow-secret-votes");
     for id in 2..=4 {
         cluster.metric_is(id, DISTRUSTED, 1);
     }

@@ -20,6 +20,7 @@ mod histories;
 mod incarnations;
 mod inventory;
 mod leadership;
+mod levels;
 mod liars;
 mod lost_files;
 mod meetings;

@@ -183,7 +183,7 @@ fn half_of_those_present_reject_a_secret_motion_in_the_same_words_everywhere() {
     let cluster = &mut Cluster::with_committee();
     cluster.start_all();
     cluster.attest(6);
-    cluster.cli_ok("act allow-secret-votes");
+    cluster.cli_ok("policy allow-secret-votes");
     let meeting = open_motion(cluster, 6, json!({"majority": "present", "results": "secret"}));
     let page = |cluster: &mut Cluster, path: &str| cluster.get_root(2, &format!("/{path}")).unwrap().text;
     for ballot in [page(cluster, MOTION), cluster.cli_ok(&format!("proposals show {MOTION}"))] {

@@ -28,7 +28,7 @@ fn assert_decides(cluster: &mut Cluster) {
 #[test]
 fn a_node_with_an_unreadable_entry_serves_its_administrator() {
     let cluster = &mut begun(Cluster::with_committee());
-    cluster.cli_ok("token issue --role reader --out reader.token");
+    cluster.cli_ok("token create --role reader --out reader.token");
     let decided = cluster.decide(1, "Roof");
     let certificate = cluster.certificate(2, &decided);
     commit(cluster, &[1, 2, 4], |term, now_ms| LogRecord::command(term, now_ms, UNREADABLE));
@@ -52,17 +52,6 @@ fn a_node_with_an_unreadable_entry_serves_its_administrator() {
 }
 
 #[test]
-fn below_level_8_an_unreadable_entry_ends_the_process() {
-    let cluster = &mut Cluster::of(3);
-    cluster.hold_at_level(7);
-    cluster.begin();
-    cluster.allow_end(1);
-    cluster.allow_end(2);
-    commit(cluster, &[2], |term, now_ms| LogRecord::command(term, now_ms, UNREADABLE));
-    cluster.until("node 2 ends", |it| (!it.runs(2)).then_some(()));
-}
-
-#[test]
 fn after_a_takeover_the_voters_get_their_votes_back() {
     let cluster = &mut begun(Cluster::with_committee());
     cluster.run_for(seconds(6));
@@ -77,7 +66,7 @@ fn after_a_takeover_the_voters_get_their_votes_back() {
 #[test]
 fn without_a_committee_the_operator_chooses_and_other_changes_are_only_named() {
     let cluster = &mut begun(Cluster::of(3));
-    cluster.cli_ok("token issue --role reader --out reader.token");
+    cluster.cli_ok("token create --role reader --out reader.token");
     let liar = Pretender::replace(cluster, 3);
     let (term, now_ms) = (liar.last.0 + 1, cluster.now_ms());
     cluster.kill(1);

@@ -29,7 +29,7 @@ fn each_source_alone_keeps_an_erased_text_from_coming_back() {
         cluster.decide(1, WORD);
         fs::create_dir(cluster.world.path("saved")).unwrap();
         cluster.cli_ok("snapshot save saved/old.aegis");
-        cluster.cli_ok("act erase-proposal prop_1");
+        cluster.cli_ok("erasure erase-proposal prop_1");
         cluster.skip(minutes(8 * 24 * 60));
         cluster.logged(1, "TEXTS_ERASED");
         cluster.cli_ok("snapshot save saved/new.aegis");
@@ -59,8 +59,8 @@ fn each_source_alone_keeps_an_erased_text_from_coming_back() {
 fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
     let cluster = &mut begun(Cluster::with_committee());
     let terms = cluster.propose(1, "Roof");
-    cluster.cli_ok("act set-ballot-retention default --days 30");
-    cluster.cli_ok("token issue --role reader --out reader.token");
+    cluster.cli_ok("erasure set-ballot-retention default --days 30");
+    cluster.cli_ok("token create --role reader --out reader.token");
     cluster.cli_ok("snapshot save old.aegis");
     cluster.approve(1, &terms);
     let certificate = cluster.certificate(1, "prop_1");
@@ -73,7 +73,7 @@ fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
     assert!(cluster.raises(2, "old_data").contains("replaced-1"));
 
     let other = cluster.decide(2, "Wall");
-    cluster.cli_ok("token end tok_1");
+    cluster.cli_ok("token revoke tok_1");
     let said = restore(cluster, "c/node-1/store/replaced-1");
     assert!(said["lost_decisions"].to_string().contains(&other), "{said}");
     assert_eq!(said["ended_again"], json!(["token tok_1"]));
@@ -101,13 +101,13 @@ fn the_newest_rule_counts_and_a_deletion_from_any_node() {
     cluster.cli_ok("keygen ann.pem");
     cluster.cli_ok("agent register ann --key ann.pem");
     let ann = "--agent ann --key ann.pem";
-    let draft = cluster.cli_json(&format!("draft new --title {WORD} {ann}"));
-    cluster.cli_ok(&format!("draft new --title Kept {ann}"));
+    let draft = cluster.cli_json(&format!("draft create --title {WORD} {ann}"));
+    cluster.cli_ok(&format!("draft create --title Kept {ann}"));
     cluster.run_for(seconds(5));
     cluster.cli_ok("snapshot save old.aegis");
-    cluster.cli_ok("act set-ballot-retention default --days 30");
+    cluster.cli_ok("erasure set-ballot-retention default --days 30");
     cluster.cli_ok("snapshot save new.aegis");
-    cluster.cli_ok("act set-ballot-retention default");
+    cluster.cli_ok("erasure set-ballot-retention default");
     cluster.lead(2);
     cluster.settled();
     cluster.kill(1);

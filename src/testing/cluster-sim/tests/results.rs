@@ -198,8 +198,8 @@ fn every_outcome_of_every_method_is_shown_everywhere() {
     let cluster = &mut begun(Cluster::with_committee());
     let policy = standard(|it| (it.max_rounds, it.arbiter, it.accuracy_when_verified) = (2, Some(id(1)), true));
     fs::write(cluster.world.path("policy.json"), policy.to_canonical()).unwrap();
-    cluster.cli_ok("act install-policy policy.json --category standard");
-    cluster.cli_ok("act allow-secret-votes");
+    cluster.cli_ok("policy install policy.json --category standard");
+    cluster.cli_ok("policy allow-secret-votes");
     let mut seen = BTreeSet::new();
     for course in [Agreed, Abstained, Tied, TiedTwice, TooFew, Cancelled, NeverOpened, Contradicted] {
         let kinds = VoteKind::all().into_iter().filter_map(|kind| Some((kind, kind.outcome(course)?)));

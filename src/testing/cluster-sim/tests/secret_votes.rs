@@ -35,7 +35,7 @@ fn tells(cluster: &mut Cluster, line: &str, text: &str) -> String {
 
 /// Allows secret votes, and opens one as soon as a key is ready. Returns its id, and what the command has written.
 fn propose_secret(cluster: &mut Cluster, options: &str) -> (String, String) {
-    cluster.cli_ok("act allow-secret-votes");
+    cluster.cli_ok("policy allow-secret-votes");
     let line = format!("propose --open --secret --title Chair {options}");
     let told = tells(cluster, &line, " voting\n");
     (told.split(' ').next().unwrap().to_owned(), told)
@@ -54,7 +54,7 @@ fn vote_secretly(cluster: &mut Cluster, agent: &str, proposal: &str, answer: &st
 }
 
 fn find(proposal: &str, code: &str) -> String {
-    format!("ballot find {proposal} --agent a --code '{code}'")
+    format!("proposal ballot find {proposal} --agent a --code '{code}'")
 }
 
 fn save_bundle(cluster: &mut Cluster, proposal: &str) {
@@ -79,8 +79,8 @@ fn after_a_restore_voters_learn_that_their_ballots_do_not_count() {
     let replaced = vote_secretly(cluster, "a", &proposal, "against");
     let codes = VOTERS.map(|voter| vote_secretly(cluster, voter, &proposal, "for"));
     save_bundle(cluster, &proposal);
-    cluster.cli_ok(&format!("act appeal {proposal} 'Too early' --agent a --key a.pem"));
-    let (exit, told) = run(cluster, &format!("act decide {proposal} --revote True"));
+    cluster.cli_ok(&format!("proposal appeal create {proposal} 'Too early' --agent a --key a.pem"));
+    let (exit, told) = run(cluster, &format!("proposal appeal decide {proposal} --revote True"));
     assert!(exit == 0 && told.contains("reveals their choices"), "{told}");
 
     // The bundle needs no node.

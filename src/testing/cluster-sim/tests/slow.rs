@@ -230,7 +230,7 @@ fn the_doctors_remedy_works_for_slower_disks() {
 fn a_leader_with_slow_syncs_stays_while_it_cleans_its_files() {
     let cluster = &mut begun(Cluster::of(3));
     let erased = cluster.decide(1, "Roof");
-    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.cli_ok(&format!("erasure erase-proposal {erased}"));
     cluster.slow_down(Slowness::Disks);
     cluster.fill(1, 10);
     let before = term(cluster, 1);

@@ -234,20 +234,6 @@ fn a_seat_with_unconfirmed_tables_is_silent_while_raft_goes_on() {
 }
 
 #[test]
-fn below_the_level_of_comparisons_a_snapshot_needs_no_confirmation() {
-    let mut cluster = with_short_logs();
-    cluster.hold_at_level(5);
-    cluster.begin();
-    cluster.kill(3);
-    outrun(&mut cluster);
-    cluster.kill(WITNESS);
-    cluster.start(3);
-    assert!(!installs(&mut cluster, 3));
-    certifies(&mut cluster, 3);
-    assert!(cluster.cli("cluster compare").stderr.contains("needs level 6"));
-}
-
-#[test]
 fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
     let mut cluster = begun(with_short_logs());
     for id in [WITNESS, 3, 2] {
@@ -278,13 +264,6 @@ fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
 #[test]
 fn seats_that_were_away_in_turns_return_through_the_log() {
     return_in_turns(begun(with_short_logs()));
-}
-
-#[test]
-fn seats_also_return_through_the_log_below_the_level_of_comparisons() {
-    let mut cluster = with_short_logs();
-    cluster.hold_at_level(5);
-    return_in_turns(begun(cluster));
 }
 
 fn give_cause_to_purge(cluster: &mut Cluster) {
@@ -352,7 +331,7 @@ fn an_erasure_leaves_the_log_to_two_seats_that_are_away() {
     cluster.begin();
     let erased = cluster.decide(1, "Roof");
     cluster.certificate(1, &erased);
-    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.cli_ok(&format!("erasure erase-proposal {erased}"));
     for id in [3, WITNESS] {
         cluster.kill(id);
     }

@@ -23,7 +23,7 @@ fn audited(cluster: &mut Cluster) -> Vec<String> {
 fn only_an_operator_changes_the_members_and_the_change_is_audited() {
     let cluster = &mut begun(Cluster::with_committee());
     for role in ["reader", "operator"] {
-        cluster.cli_ok(&format!("token issue --role {role} --out {role}.token"));
+        cluster.cli_ok(&format!("token create --role {role} --out {role}.token"));
     }
     let (liar, reader) = (Pretender::replace(cluster, WITNESS), cluster.read("reader.token"));
     for order in
@@ -47,19 +47,16 @@ fn only_an_operator_changes_the_members_and_the_change_is_audited() {
 }
 
 #[test]
-fn a_forwarded_entry_needs_the_token_of_its_principal_from_level_8_on() {
-    for level in [7, 8] {
-        let mut cluster = Cluster::of(3);
-        cluster.hold_at_level(level);
-        cluster.begin();
-        let own = cluster.post(2, "/tokens", &json!({"agent_id": "a1"})).is(201);
-        let (liar, admin) = (Pretender::replace(&mut cluster, 3), cluster.read("c/operator/admin.token"));
-        let grant = Command::GrantToken { grant: TokenGrant::of_agent("a2".parse().unwrap()), secret: Digest::ZERO };
-        let entry = keyed(Principal::Administrator, grant).encode();
-        for (token, is_right) in [("", false), (own["token"].as_str().unwrap(), false), (admin.trim(), true)] {
-            let answer = liar.call(&mut cluster, 1, FORWARD, encode(&(V2, vec![(&entry, token)])));
-            assert_eq!(answer.starts_with(&[V1, 1, 0]), is_right || level == 7);
-        }
+fn a_forwarded_entry_needs_the_token_of_its_principal() {
+    let mut cluster = Cluster::of(3);
+    cluster.begin();
+    let own = cluster.post(2, "/tokens", &json!({"agent_id": "a1"})).is(201);
+    let (liar, admin) = (Pretender::replace(&mut cluster, 3), cluster.read("c/operator/admin.token"));
+    let grant = Command::GrantToken { grant: TokenGrant::of_agent("a2".parse().unwrap()), secret: Digest::ZERO };
+    let entry = keyed(Principal::Administrator, grant).encode();
+    for (token, is_right) in [("", false), (own["token"].as_str().unwrap(), false), (admin.trim(), true)] {
+        let answer = liar.call(&mut cluster, 1, FORWARD, encode(&(V2, vec![(&entry, token)])));
+        assert_eq!(answer.starts_with(&[V1, 1, 0]), is_right);
     }
 }
 
@@ -119,32 +116,38 @@ fn a_restarted_leader_follows_nobody_else_in_its_own_term() {
     cluster.fill(2, 1);
 }
 
+/// Only a voter's yes lets a node follow a witness. Node 3 answers that it does not know the question.
 #[test]
-fn an_absurd_term_is_refused_at_every_level() {
-    for level in [1, 8] {
-        let mut cluster = Cluster::of(3);
-        cluster.hold_at_level(level);
-        cluster.begin();
-        let liar = Pretender::replace(&mut cluster, 3);
-        for term in [u64::MAX, u64::MAX - 1, 1 << 63, 1 << 32] {
-            assert!(!liar.append(&mut cluster, 2, term, &[]));
-        }
-        assert!(liar.append(&mut cluster, 2, 1_000_000, &[]));
-        cluster.run_for(seconds(5));
-        cluster.fill(2, 1);
+fn an_answer_that_a_node_does_not_understand_is_no_yes() {
+    let cluster = &mut begun(Cluster::with_committee());
+    let witness = Pretender::replace(cluster, WITNESS);
+    Pretender::try_replace(cluster, 3).unwrap();
+    cluster.kill(1);
+    assert!(!witness.append(cluster, 2, witness.last.0 + 1, &[]));
+}
+
+#[test]
+fn an_absurd_term_is_refused() {
+    let mut cluster = Cluster::of(3);
+    cluster.begin();
+    let liar = Pretender::replace(&mut cluster, 3);
+    for term in [u64::MAX, u64::MAX - 1, 1 << 63, 1 << 32] {
+        assert!(!liar.append(&mut cluster, 2, term, &[]));
     }
+    assert!(liar.append(&mut cluster, 2, 1_000_000, &[]));
+    cluster.run_for(seconds(5));
+    cluster.fill(2, 1);
 }
 
 fn standbys(cluster: &mut Cluster) -> Vec<Value> {
     cluster.run_for(seconds(12));
-    let status = cluster.cli_json("autopilot");
+    let status = cluster.cli_json("cluster autopilot");
     status["standbys"].as_array().unwrap().iter().map(|it| it["node"].clone()).collect()
 }
 
 #[test]
-fn a_standby_keeps_its_role_at_level_8_and_no_other_node_can_take_it() {
+fn a_standby_keeps_its_role_and_no_other_node_can_take_it() {
     let cluster = &mut Cluster::of(1);
-    cluster.set("cluster.level", 7);
     cluster.begin();
     for options in ["--standby", ""] {
         let id = cluster.add_node(options);
@@ -152,7 +155,6 @@ fn a_standby_keeps_its_role_at_level_8_and_no_other_node_can_take_it() {
         cluster.add_learner(1, id);
     }
     cluster.ready();
-    cluster.cli_ok("cluster level raise");
     assert_eq!(standbys(cluster), [2]);
 
     cluster.set("autopilot.standby", true);
@@ -220,7 +222,7 @@ fn a_snapshot_that_never_arrives_does_not_keep_erased_texts() {
     let offer = encode(&(V1, (term, 3_u8, true), (term, index), [7_u8; 32], 0_u8, 4_096_u64));
     let method = aegis_node::peer_methods().find(|it| it.path() == "/raft/snapshot");
     assert_eq!(liar.call(cluster, 2, method.unwrap(), offer), [V1, 0, 0]);
-    cluster.cli_ok("act erase-proposal prop_1");
+    cluster.cli_ok("erasure erase-proposal prop_1");
     cluster.skip(minutes(8 * 24 * 60));
     cluster.logged(2, "erased texts were removed");
 }

@@ -76,11 +76,8 @@ async fn a_node_without_a_leader_is_saved_only_on_request() {
     assert_eq!(saved(&cluster, &["--timeout", "5", "--stale"]), (3, true));
     assert_eq!(saved(&cluster, &["--timeout", "5", "--endpoint", &cluster.root(1)]), (0, true));
     assert_eq!(snapshots(&folder).len(), 3);
-    // Released nodes count every download.
-    if binary == bin() {
-        assert_eq!(cluster.metric(2, BACKUP).await, counted);
-        assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
-    }
+    assert_eq!(cluster.metric(2, BACKUP).await, counted);
+    assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

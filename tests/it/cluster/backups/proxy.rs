@@ -12,7 +12,7 @@ pub enum Disturbance {
     None,
     /// The proxy sends this answer itself.
     Answer(&'static [u8]),
-    /// This node answers from its own state, whatever it is asked for. Released nodes do that.
+    /// This node answers from its own state, whatever it is asked for.
     OwnStateOf(SocketAddr),
     /// The connection ends after this many bytes of the answer.
     EndsAfter(usize),
@@ -20,8 +20,6 @@ pub enum Disturbance {
     StallsAfter(usize),
     /// The answer arrives in ten pieces, with this pause before each.
     Trickles(Duration),
-    /// The route that streams a snapshot is unknown, as on a released node.
-    OnlyReleasedRoute,
     /// One bit of this byte of the answer is flipped.
     Flips(usize),
 }
@@ -51,7 +49,6 @@ async fn serve(mut client: TcpStream, node: SocketAddr, disturb: &impl Fn() -> D
     let (node, head) = match disturbance {
         Disturbance::Answer(answer) => return client.write_all(answer).await,
         Disturbance::OwnStateOf(other) => (other, head.replace("=linearizable", "=stale")),
-        Disturbance::OnlyReleasedRoute => (node, head.replace("/stream", "/unknown")),
         _ => (node, head),
     };
     let mut node = TcpStream::connect(node).await?;

@@ -75,10 +75,6 @@ async fn a_backup_may_take_any_time_but_fails_if_it_stops() {
     let written = written.await.unwrap();
     assert_eq!(written.content_length(), Some(streamed.len() as u64));
     assert!(written.bytes().await.unwrap() == streamed);
-
-    let released = proxy::start(node, || Disturbance::OnlyReleasedRoute).await;
-    let saved = save(&released);
-    assert!(saved.status.success(), "{}", stderr(&saved));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -94,8 +94,8 @@ pub(super) fn of_checkpoints(four: &Four) {
     let node = LyingNode::start(four);
     printed(aegis(four, "committee keys --post-quantum"));
     for (line, proved) in [
-        ("checkpoint --verify", &["entries under root"][..]),
-        ("-o json checkpoint --compare", &["root", "size"]),
+        ("audit checkpoint --verify", &["entries under root"][..]),
+        ("-o json audit checkpoint --compare", &["root", "size"]),
         ("committee keys", &["log ", "witness ", "group "]),
         ("committee keys --post-quantum", &["+"]),
     ] {
@@ -108,11 +108,15 @@ pub(super) fn of_a_secret_vote(four: &Four, id: &str) {
     let seed = "7".repeat(32);
     try_command(
         &node,
-        &format!("ballot check {id} for --agent a --seed {seed} {GENESIS}"),
+        &format!("proposal ballot check {id} for --agent a --seed {seed} {GENESIS}"),
         &["proposal  ", "answer  ", "code  "],
     );
     printed(aegis(four, &format!("vote {id} for --agent a --key a.pem {GENESIS}")));
-    let find = format!("-o json ballot find {id} --agent a {GENESIS} --endpoint {},{}", node.url, four.endpoints()[1]);
+    let find = format!(
+        "-o json proposal ballot find {id} --agent a {GENESIS} --endpoint {},{}",
+        node.url,
+        four.endpoints()[1]
+    );
     node.try_all_lies(&find, || {
         let output = node.command(&find).output().unwrap();
         let found: Vec<Value> = serde_json::from_slice(&output.stdout).unwrap_or_default();

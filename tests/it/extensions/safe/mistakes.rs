@@ -31,7 +31,7 @@ impl Treasury {
             warned(self.run(&format!("signer create old --kind safe --of a,b,c {wallet}")), "the Safe was not checked");
         approve(&self.four, &id);
         crate::extensions::seal::in_force(&self.four, "old", &id).await;
-        for command in [format!("seal old --to {PAYEE} --value 1wei"), "signer sync old".to_owned()] {
+        for command in [format!("signer request old --to {PAYEE} --value 1wei"), "signer sync old".to_owned()] {
             assert_fails(&self.run(&format!("{command} --rpc {}", self.rpc)), 5, "the version 1.2");
         }
     }
@@ -44,7 +44,9 @@ impl Treasury {
             SafeTransaction { chain_id: 0, safe: second.parse().unwrap(), call, nonce: 0 }.execution(&[].into());
         let signature = format!("{:064x}{:0>64}{:064}{:0<64}", 65, &self.safe[2..], 0, "01");
         let data = unsigned.to_string().strip_suffix(&"0".repeat(64)).unwrap().to_owned() + &signature;
-        let id = printed(self.run(&format!("seal treasury --to {second} --data {data} --rpc {} --detach", self.rpc)));
+        let id = printed(
+            self.run(&format!("signer request treasury --to {second} --data {data} --rpc {} --detach", self.rpc)),
+        );
         let shown = self.four.ok(&["approvals", "show", &id]);
         for line in ["which pays 0.000000000000000007 ETH", &format!("and pays to {}", address(66))] {
             assert!(has_line(&shown, line), "{shown}");
@@ -95,7 +97,7 @@ impl Treasury {
             (&absent, transfer(&absent), "their own contract"),
             (&address(0), "--value 1wei".to_owned(), "the zero address"),
         ] {
-            warned(self.run(&format!("seal treasury --to {to} {options} --rpc {lagging} --detach")), warning);
+            warned(self.run(&format!("signer request treasury --to {to} {options} --rpc {lagging} --detach")), warning);
         }
     }
 }

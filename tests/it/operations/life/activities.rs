@@ -63,7 +63,7 @@ async fn draft(group: &Group) {
     let [owner, editor, reader] = [1, 2, 3].map(|number| &group.residents[number]);
     let title = group.private_title("Benches for the yard");
     let replication = group.replication.lock().await;
-    let new = format!("draft new --title '{title}' --text 'Buy two pine benches.' --editor {}", editor.id);
+    let new = format!("draft create --title '{title}' --text 'Buy two pine benches.' --editor {}", editor.id);
     let draft = owner.ok(&new).await;
     let path = format!("/drafts/{draft}");
     is_on_all_nodes(owner, &path, &json!({"title": title})).await;
@@ -89,7 +89,7 @@ async fn draft(group: &Group) {
 
 /// A backup and the loss of a disk keep only the comments that have reached other nodes, so this waits for that.
 async fn comment(group: &Group, author: &Shell, proposal: &str, words: &str) {
-    author.ok(&format!("comment {proposal} '{words}'")).await;
+    author.ok(&format!("proposal comment {proposal} '{words}'")).await;
     let (path, fields) = (format!("/proposals/{proposal}/comments"), json!({"text": words}));
     is_on_all_nodes(author, &path, &fields).await;
     if words.contains(PRIVATE) {
@@ -181,10 +181,10 @@ async fn tool_call(group: &Group) {
 async fn seal(group: &Group) {
     let (requester, title) = (&group.residents[0], group.private_title("The minutes"));
     fs::write(requester.path("minutes.txt"), &title).unwrap();
-    let request = requester.ok(&format!("seal minutes minutes.txt --title '{title}' --detach")).await;
+    let request = requester.ok(&format!("signer request minutes minutes.txt --title '{title}' --detach")).await;
     group.record.add(format!("/proposals/{request}"), json!({"title": title}));
     group.approve(&request).await;
-    requester.save(&format!("seal --resume {request} --out -"), "minutes.sig").await;
+    requester.save(&format!("signer request --resume {request} --out -"), "minutes.sig").await;
     requester.save("signer key minutes", "signers").await;
     let verified = Command::new("ssh-keygen")
         .args("-Y verify -f signers -I minutes -n file -s minutes.sig".split(' '))
@@ -203,7 +203,7 @@ async fn advice(group: &Group) {
     let rejected = group.propose(author, &title, &electorate).await;
     group.decide(&rejected, voters, &format!("against --reason '{PRIVATE} has too much shade.'")).await;
     let again = group.propose(author, &title, &electorate).await;
-    let advice = voters[0].ok(&format!("advice {again}")).await;
+    let advice = voters[0].ok(&format!("proposal advice {again}")).await;
     let warning = format!("The similar {rejected} was rejected");
     assert!(advice.contains(&warning), "{advice}");
     group.decide(&again, voters, "for").await;
@@ -215,7 +215,7 @@ pub async fn erasure(group: &Group) {
     let electorate = format!("--electorate {}", resident.id);
     let order = async |person: &Shell, command: String, word| {
         // If the answer is lost, the refusal of the second attempt names the order.
-        let answer = retry(async || match person.run(&format!("act {command}")).await {
+        let answer = retry(async || match person.run(&format!("erasure {command}")).await {
             Err(refusal) if refusal.contains("already orders") => Ok(refusal),
             answer => answer,
         })

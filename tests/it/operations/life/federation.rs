@@ -20,7 +20,7 @@ pub async fn join(group: &Group) {
         group.approve(&request).await;
     });
     if let Some(kid) = lost_key.as_str() {
-        operator.ok(&format!("agent end-key {registrar} {BODY} -- {kid}")).await;
+        operator.ok(&format!("agent revoke-key {registrar} {BODY} -- {kid}")).await;
     }
 }
 

@@ -54,8 +54,8 @@ impl Group {
         let (owner, approvers) = (&group.residents[0], ids(&group.residents[1..4]));
         operator.ok(&format!("space role {} owner", owner.id)).await;
         owner.ok(&format!("space group treasurers {}", approvers.replace(',', " "))).await;
-        owner.ok("act set-approval-rule pay treasurers 2").await;
-        let retention = format!("act set-ballot-retention {SPACE} --days 7");
+        owner.ok("approval set-rule pay treasurers 2").await;
+        let retention = format!("erasure set-ballot-retention {SPACE} --days 7");
         owner.ok(&retention).await;
         meetings::adopt_rules(&group).await;
 

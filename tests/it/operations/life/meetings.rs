@@ -33,7 +33,7 @@ impl Meeting {
         let now: Timestamp = text(&chair.get("/status").await["ledger_time"]).parse().unwrap();
         let ends_at = now + SignedDuration::from_hours(2);
         let plan = format!(
-            "act plan-meeting '{title}' '{PRIVATE} Hall' {} {} --starts-at {now} --ends-at {ends_at}",
+            "meeting create '{title}' '{PRIVATE} Hall' {} {} --starts-at {now} --ends-at {ends_at}",
             chair.id, secretary.id,
         );
         let fields = json!({"title": title});
@@ -45,7 +45,7 @@ impl Meeting {
 
     /// Takes a step, after which the meeting, or a part like `/attendance`, has these fields.
     async fn act(&self, member: &Shell, step: &str, rest: &str, (part, fields): (&str, Value)) {
-        let command = format!("act {step} {} {rest}", self.id);
+        let command = format!("meeting {step} {} {rest}", self.id);
         member.create(&command, &format!("{}{part}", self.path), &fields).await;
     }
 }
@@ -81,7 +81,7 @@ pub async fn hold(group: &Group) {
     let decided = group.decide(&motion, &group.residents[2..4], "for").await;
     assert_eq!(decided["outcome"], "approved", "{decided}");
     let over = ("", json!({"status": "over"}));
-    meeting.act(chair, "end-meeting", "", over).await;
+    meeting.act(chair, "end", "", over).await;
     sign_minutes(group, &meeting).await;
 }
 

@@ -40,7 +40,7 @@ impl Auditor {
         fs::remove_file(operator.path("audit.ndjson")).unwrap();
         let mirrors = site.mirrors.iter().map(|mirror| mirror.url.clone());
         let servers = [operator.endpoints(), mirrors.collect()].concat().join(" ");
-        operator.ok(&format!("checkpoint {committees} --compare {servers}")).await;
+        operator.ok(&format!("audit checkpoint {committees} --compare {servers}")).await;
         step(format_args!("verified {} decisions and copies", self.verified.len() - before));
     }
 }

@@ -79,7 +79,7 @@ impl Shell {
             ("AEGIS_KEY_FILE", format!("keys/{file}.pem")),
             ("AEGIS_SPACE", space.to_owned()),
         ]);
-        let issue = format!("agent token {id} --out {}", shell.token_file);
+        let issue = format!("token create --agent {id} --out {}", shell.token_file);
         self.ok(&issue).await;
         shell
     }

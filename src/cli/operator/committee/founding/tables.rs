@@ -9,7 +9,7 @@ use aegis_answers::cluster::TablesComparison;
 use aegis_client::Client;
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims, TablesClaims};
 use aegis_crypto::{Jws, SeatCount, Typ};
-use aegis_ledger::{FoundingFile, Level, STATEMENT_BYTES_MAX};
+use aegis_ledger::{FoundingFile, STATEMENT_BYTES_MAX};
 
 use crate::connection::comparison::compare;
 use crate::connection::context::Context;
@@ -25,11 +25,6 @@ pub(super) async fn to_accept(
     client: &Client,
     founding: &FoundingClaims,
 ) -> Result<Option<TablesClaims>, Failure> {
-    let status = client.status().await?.value;
-    let level = status.level().map_or(1, |level| level.number);
-    if !Level::reported(level).compares_tables() {
-        return Ok(None);
-    }
     let readings = client.readings().await?;
     let mut alarms = readings.nodes.iter().flat_map(|node| &node.alarms);
     if !alarms.any(|alarm| alarm.code == "tables_unconfirmed") {

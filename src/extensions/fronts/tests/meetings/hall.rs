@@ -2,7 +2,7 @@
 
 use aegis_answers::{Raw, Target};
 use aegis_language::Language;
-use aegis_ledger::{Level, Ordered};
+use aegis_ledger::Ordered;
 use aegis_testkit::room::Room;
 use aegis_testkit::{World, agent};
 use aegis_web::{Api, ApiError, BrowserRequest, SignedForm};
@@ -120,8 +120,8 @@ impl Page {
 }
 
 impl Hall {
-    pub async fn new(level: Level, rules: &Value) -> Self {
-        let mut world = World::with_committee_at(level, 4);
+    pub async fn new(rules: &Value) -> Self {
+        let mut world = World::with_committee(4);
         // A node takes the later of its clock and the ledger's time.
         world.now = 7_000_000_000_000;
         let room = Room::planned_in(world.and_agents(MEMBERS), MEMBERS, rules);

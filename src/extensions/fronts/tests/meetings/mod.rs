@@ -4,7 +4,7 @@ mod hall;
 mod walk;
 
 use aegis_language::Language;
-use aegis_ledger::{Level, Outcome, Principal, ProposalNo, acts};
+use aegis_ledger::{Outcome, Principal, ProposalNo, acts};
 use aegis_testkit::room::{CHAIR, LAST_CALL_S};
 use serde_json::{Value, json};
 
@@ -27,7 +27,7 @@ fn amendment(motion: ProposalNo, text: &str) -> Value {
 }
 
 async fn running(changes: &Value) -> (Hall, ProposalNo) {
-    let mut hall = Hall::new(Level::LATEST, &json!({})).await;
+    let mut hall = Hall::new(&json!({})).await;
     let no = hall.room.submit(CHAIR, "Fee", changes).unwrap();
     hall.room.begin(1..=4);
     (hall, no)
@@ -120,7 +120,7 @@ async fn authors_sign_the_words_that_they_saw() {
 
 #[tokio::test]
 async fn the_chair_is_warned_of_a_secret_vote_with_too_few_present() {
-    let mut hall = Hall::new(Level::LATEST, &json!({})).await;
+    let mut hall = Hall::new(&json!({})).await;
     hall.room.world.act(Principal::Administrator, acts::AllowSecretVotes {}.into()).unwrap();
     hall.room.submit(CHAIR, "Board", &election(&json!({"results": "secret"}))).unwrap();
     hall.room.begin(1..=4);

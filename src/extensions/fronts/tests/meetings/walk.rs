@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use aegis_ledger::{Level, ProposalNo, Status};
+use aegis_ledger::{ProposalNo, Status};
 use aegis_testkit::room::{CHAIR, SECRETARY};
 use aegis_verify::{Checks, ProvenMinutes};
 use fastrand::Rng;
@@ -154,8 +154,7 @@ async fn every_offered_step_is_accepted_and_every_meeting_ends_with_valid_minute
     let seeds = std::env::var("SEEDS").map_or(16, |it| it.parse().unwrap());
     for seed in 0..seeds {
         eprintln!("seed {seed}");
-        let level = if seed % 4 == 3 { Level::Seven } else { Level::LATEST };
-        let mut hall = Hall::new(level, &json!({"only_noticed": seed % 3 == 0, "proxies": 1})).await;
+        let mut hall = Hall::new(&json!({"only_noticed": seed % 3 == 0, "proxies": 1})).await;
         let room = &mut hall.room;
         let motion = room.submit(4, "Fee", &json!({"description": "600, due in March"})).unwrap();
         room.submit(5, "Picnic", &json!({"metadata": {"aegis": {"results": "always"}}})).unwrap();

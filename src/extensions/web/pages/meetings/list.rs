@@ -43,9 +43,6 @@ pub(super) fn mark_of(meeting: &MeetingSummary) -> StateMark {
 impl MeetingRow {
     /// Returns the meetings of the reader's space that were called and are not over, the next one first.
     pub(in crate::pages) async fn coming(api: &dyn Api, shell: &Shell) -> Result<Vec<Self>, ApiError> {
-        if !shell.level.has_meetings() {
-            return Ok(Vec::new());
-        }
         let list = meetings::LIST.target().with("space", shell.space_name()).with("limit", SHOWN);
         let mut found = visible_items(api, list.stale()).await?;
         found.retain(|it| {

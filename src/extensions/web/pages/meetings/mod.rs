@@ -32,7 +32,6 @@ pub(super) async fn respond(
     request: &BrowserRequest<'_>,
 ) -> Result<HtmlPage, ApiError> {
     let (id, page) = match rest {
-        _ if !shell.level.has_meetings() => return Err(ApiError::hidden()),
         None => return list::page(api, shell, request).await,
         Some("rules") => return calling::rules(api, shell, request).await,
         Some("plan") => return calling::plan(api, shell, request).await,

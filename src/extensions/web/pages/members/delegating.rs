@@ -10,7 +10,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::acting_script;
-use crate::api::{Api, ApiError, read, read_if_known, visible_items};
+use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::people::{Names, Person};
@@ -52,7 +52,7 @@ impl GivenDelegation {
     /// Reads the delegations that have ended because their delegates were removed.
     async fn read_ended(api: &dyn Api, from: &str) -> Result<Vec<Self>, ApiError> {
         let list = governance::DELEGATIONS.target().with("from", from).with("to_former_members", true);
-        let ended = read_if_known(api, list).await?;
+        let ended = read_if_visible(api, list).await?;
         Self::describe(api, ended.map(|it| it.delegations).unwrap_or_default()).await
     }
 
@@ -102,7 +102,7 @@ written_as_text!(Delegators);
 impl Delegators {
     pub(super) async fn read(api: &dyn Api, delegate: &str) -> Result<Self, ApiError> {
         let list = governance::DELEGATIONS.target().with("to", delegate);
-        let found = read_if_known(api, list.with("limit", DELEGATORS_SHOWN)).await?;
+        let found = read_if_visible(api, list.with("limit", DELEGATORS_SHOWN)).await?;
         let has_more = found.as_ref().is_some_and(|it| it.next_cursor.is_some());
         let found = found.map(|it| it.delegations).unwrap_or_default();
         let names = Names::read(api, found.iter().map(|it| &it.from)).await?;

@@ -12,7 +12,7 @@ use askama::Template;
 use super::delegating::{Delegators, GivenDelegation, OPEN_VOTES_SHOWN};
 use super::history::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
-use crate::api::{Api, ApiError, read, read_if_known};
+use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::Moment;
 
 use crate::page::HtmlPage;
@@ -66,7 +66,7 @@ impl ShownMember {
             return Ok(false);
         }
         let list = people::LIST.target().with("space", shell.space_name());
-        let owners = read_if_known(api, list.with("role", Role::Owner).largest_pages()).await?;
+        let owners = read_if_visible(api, list.with("role", Role::Owner).largest_pages()).await?;
         let is_other = |owner: &NamedAgent| {
             owner.agent_id != self.agent.agent_id && owner.status.known().is_some_and(Standing::may_vote)
         };
@@ -131,7 +131,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
     other_groups.truncate(GROUPS_SUGGESTED);
     // Owners can also erase the texts of former members.
     let is_owner = shell.has_role(Role::Owner) && shell.space() == member.agent.space.as_ref();
-    let erasures = if shell.level.erases_texts() && (is_owner || member.is_reader) {
+    let erasures = if is_owner || member.is_reader {
         let list = erasures::LIST.target().largest_pages().with("agent", id);
         Some(read(api, list).await?.erasures)
     } else {

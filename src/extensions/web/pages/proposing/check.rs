@@ -72,10 +72,6 @@ pub(super) async fn page(
     mut draft: ProposalDraft,
     written_in: Option<&Draft>,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
-    if draft.settings.metadata().is_some() && !shell.level.reads_settings() {
-        let error = t!("check-later-start-hidden");
-        return Ok(Err(FieldError::general(error)));
-    }
     let electors = if fields.has("quorum") { Electors::count(api, shell, fields).await? } else { None };
     if let Some(people) = quorum::people_in(&fields.number("quorum")) {
         match quorum::share_of(people, electors) {
@@ -100,10 +96,6 @@ pub(super) async fn page(
         Err(refusal) => return Ok(Err(FieldError::of_refusal(&refusal))),
     };
     let counting = parsed.counting();
-    if !counting.is_default() && !shell.level.has_counting_settings() {
-        let error = t!("check-these-settings-count");
-        return Ok(Err(FieldError::general(error)));
-    }
     let policies = SpacePolicies::read(api, shell.space()).await?;
     let policy = policies.of(parsed.category).ok_or_else(|| ApiError {
         status: 500,

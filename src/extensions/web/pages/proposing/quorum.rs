@@ -6,7 +6,7 @@ use aegis_ledger::{Policy, Ratio, Role, Standing};
 use serde_json::{Value, json};
 
 use super::fields::{FieldError, ProposalFields};
-use crate::api::{Api, ApiError, read_if_known};
+use crate::api::{Api, ApiError, read_if_visible};
 use crate::people::Names;
 use crate::shell::Shell;
 
@@ -41,7 +41,7 @@ impl Electors {
         let groups = fields.has("group").then(|| fields.all("group").join(","));
         let list = people::LIST.target().with("space", shell.space_name()).with("may_vote", true).with("limit", 1);
         let list = list.with_some("group", groups).with_some("type", fields.has("people").then_some("human"));
-        Ok(read_if_known(api, list).await?.map(|found| Self(found.total)))
+        Ok(read_if_visible(api, list).await?.map(|found| Self(found.total)))
     }
 
     /// Says how many must vote, like `at present 3 of 6`.

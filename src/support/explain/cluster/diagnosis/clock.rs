@@ -12,7 +12,7 @@ const DIFFERENCE_MIN: SignedDuration = SignedDuration::from_mins(1);
 pub(super) fn nodes_ahead(examined: &Examination<'_>) -> SignedDuration {
     let mut times: Vec<_> = examined.nodes.iter().filter_map(|node| node.time).collect();
     times.sort_unstable();
-    // Older nodes do not report their time. It is at least that of their last write, unless an alarm says otherwise.
+    // If no node has reported its time, it is at least that of the last write, unless an alarm says otherwise.
     let mut alarms = examined.nodes.iter().flat_map(|node| &node.alarms);
     let was_corrected = alarms.any(|alarm| alarm.code == "ledger_time_ahead");
     let written = examined.status.ledger_time.map(Time::timestamp);
