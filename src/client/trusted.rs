@@ -2,18 +2,15 @@
 
 use std::collections::BTreeMap;
 use std::error::Error;
-use std::fs::{self, File};
-use std::io::{self, Seek as _};
+use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Digest, SeatCount};
+use aegis_files::text;
 use aegis_ledger::{AgentId, CheckedBallot, Founding, FoundingFile, Genesis, Statement};
 use aegis_verify::{BundleFile, Check, Checks, Pin};
 
 use crate::error::{ClientError, TrustError};
-
-/// The byte order mark, which some editors put before a text in UTF-8.
-const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// Reads the foundings in these files. Fails unless more than half of the administrators in the genesis document have
 /// signed each.
@@ -26,8 +23,7 @@ pub fn read_foundings(files: &[PathBuf], genesis: &Genesis) -> Result<Vec<Foundi
 }
 
 pub fn read_founding(path: &Path) -> Result<FoundingFile, ClientError> {
-    let text = fs::read(path).map_err(ClientError::context(format!("cannot read {}", path.display())))?;
-    let file: FoundingFile = serde_json::from_slice(&text).map_err(|error| bad(path, error))?;
+    let file: FoundingFile = serde_json::from_slice(&read(path)?).map_err(|error| bad(path, error))?;
     if file.version == FoundingFile::VERSION {
         return Ok(file);
     }
@@ -41,13 +37,9 @@ fn bad(path: &Path, error: impl Into<Box<dyn Error + Send + Sync>>) -> ClientErr
     TrustError::Founding { path, source }.into()
 }
 
-/// Reads a file, without its byte order mark if it has one.
+/// Reads a file that a cluster has issued, as UTF-8 without a byte order mark.
 pub fn read(path: &Path) -> Result<Vec<u8>, ClientError> {
-    let mut bytes = fs::read(path).map_err(ClientError::context(format!("cannot read {}", path.display())))?;
-    if bytes.starts_with(BYTE_ORDER_MARK) {
-        bytes.drain(..BYTE_ORDER_MARK.len());
-    }
-    Ok(bytes)
+    Ok(text::read_issued(path).map_err(ClientError::context(format!("cannot read {}", path.display())))?.into())
 }
 
 /// Reads a trusted genesis document.
@@ -102,16 +94,7 @@ pub fn last_ballots(
     last.map_err(ClientError::context(bundle.display()))
 }
 
-/// Opens a bundle, which is read more than once. Data from a pipe is therefore copied to a temporary file.
+/// Opens a bundle as UTF-8 that can be read more than once, even if it comes from a pipe.
 pub fn open_bundle(path: &Path) -> Result<File, ClientError> {
-    let open = || -> io::Result<File> {
-        let mut file = File::open(path)?;
-        if file.stream_position().is_ok() {
-            return Ok(file);
-        }
-        let mut copy = tempfile::tempfile()?;
-        io::copy(&mut file, &mut copy)?;
-        Ok(copy)
-    };
-    open().map_err(ClientError::context(format!("cannot read {}", path.display())))
+    text::open(path).map_err(ClientError::context(format!("cannot read {}", path.display())))
 }

@@ -460,18 +460,12 @@ impl fmt::Display for FaultList<'_> {
 /// The size limit of a configuration: twenty times what a cluster of 31 nodes needs.
 const CONFIG_BYTES_MAX: usize = 128 << 10;
 
-/// Decodes a file's text. The error names the line that is not UTF-8, and says what to do.
-fn utf8(bytes: Vec<u8>) -> io::Result<String> {
+fn decoded(bytes: Vec<u8>) -> io::Result<String> {
     if bytes.len() > CONFIG_BYTES_MAX {
         let reason = format!("it has {} bytes, but a configuration may have at most {CONFIG_BYTES_MAX}", bytes.len());
         return Err(io::Error::new(io::ErrorKind::InvalidData, reason));
     }
-    String::from_utf8(bytes).map_err(|error| {
-        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        let line = 1 + valid.iter().filter(|byte| **byte == b'\n').count();
-        let reason = format!("line {line} is not UTF-8; save the file as UTF-8");
-        io::Error::new(io::ErrorKind::InvalidData, reason)
-    })
+    Ok(aegis_files::text::decode(&bytes, None)?)
 }
 
 /// The keys without a default value.
@@ -541,7 +535,7 @@ impl Config {
 
     fn read(path: &Path, variables: impl IntoIterator<Item = (String, String)>) -> Result<Self, ConfigError> {
         let unreadable = |source| ConfigError::Read { path: path.to_owned(), source };
-        let text = std::fs::read(path).and_then(utf8).map_err(unreadable)?;
+        let text = std::fs::read(path).and_then(decoded).map_err(unreadable)?;
         let file = std::path::absolute(path).map_err(unreadable)?;
         let mut config =
             Self::parse(&text, variables).map_err(|faults| ConfigError::Keys { path: path.to_owned(), faults })?;

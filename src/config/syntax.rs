@@ -11,8 +11,7 @@ pub fn explain_toml_error(text: &str, error: &toml::de::Error) -> (Option<usize>
         return (None, error.message().to_owned());
     };
     let number = line_number(text, &span);
-    let mut lines = text.strip_prefix('\u{feff}').unwrap_or(text).lines();
-    let line = lines.nth(number - 1).unwrap_or_default();
+    let line = text.lines().nth(number - 1).unwrap_or_default();
     let reason = match (stray_character(line), error.message(), text.get(span)) {
         (Some(reason), ..) => reason,
         (None, "duplicate key", Some(key)) => {
@@ -133,7 +132,7 @@ mod tests {
 
     #[test]
     fn such_characters_are_allowed_in_strings_and_comments() {
-        assert!(Layers::parse("\u{feff}name = \"“a”\u{a0}b\" # c\u{a0}d\n").is_ok());
+        assert!(Layers::parse("name = \"“a”\u{a0}b\" # c\u{a0}d\n").is_ok());
         let refusal = refusal("name = '“a”\u{a0}' b # c\u{a0}d");
         assert!(!refusal.contains("U+"), "{refusal}");
     }

@@ -13,11 +13,25 @@ fn parse(text: &str, variables: &[(&str, &str)]) -> Result<Config, Vec<String>> 
     Config::parse(text, variables).map_err(|faults| faults.iter().map(ConfigFault::to_string).collect())
 }
 
+fn load(bytes: &[u8]) -> Result<Config, ConfigError> {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, bytes).unwrap();
+    Config::load_file(file.path())
+}
+
+#[test]
+fn a_file_that_windows_has_saved_is_read() {
+    let marked = format!("\u{feff}# über\n{LEAST}").replace('\n', "\r\n");
+    for bytes in [marked.encode_utf16().flat_map(u16::to_le_bytes).collect(), marked.into_bytes()] {
+        assert_eq!(load(&bytes).unwrap().node.name, "a");
+    }
+}
+
 #[test]
 fn the_error_for_another_encoding_names_the_line_and_the_remedy() {
-    let error = utf8(b"# a\n# \xfcber\n".to_vec()).unwrap_err();
-    assert!(error.to_string().starts_with("line 2 is not UTF-8; save"));
-    assert_eq!(utf8("über".into()).unwrap(), "über");
+    let error = load(b"# a\n# \xfcber\n").unwrap_err();
+    let cause = std::error::Error::source(&error).unwrap();
+    assert_eq!(cause.to_string(), "line 2 is not valid UTF-8; save the file as UTF-8");
 }
 
 fn keys(prefix: &str, value: &Value, found: &mut BTreeSet<String>) {

@@ -119,8 +119,7 @@ impl ClusterFolder {
     /// Returns the certificates of the cluster's authorities, or nothing if the file is missing.
     pub fn read_authority(&self) -> FolderResult<String> {
         let path = self.public_file(AUTHORITY);
-        let text = path.exists().then(|| read_public(&path)).transpose()?;
-        Ok(String::from_utf8(text.unwrap_or_default()).context(path.display().to_string())?)
+        if path.exists() { read_public(&path) } else { Ok(String::new()) }
     }
 
     fn operator(&self) -> PathBuf {
@@ -147,14 +146,14 @@ impl ClusterFolder {
     /// Gives both copies of each public file the text that counts. An operator edits only the outer one.
     pub fn sync_public_files(&self) -> FolderResult<()> {
         for name in [GENESIS, AUTHORITY].into_iter().filter(|name| self.public_file(name).exists()) {
-            self.write_public(name, &read_public(&self.public_file(name))?)?;
+            self.write_public(name, read_public(&self.public_file(name))?.as_bytes())?;
         }
         Ok(())
     }
 
     fn write_public(&self, name: &str, text: &[u8]) -> FolderResult<()> {
         for path in [self.0.join(name), self.operator().join(name)] {
-            if !path.exists() || read_public(&path)? != text {
+            if !path.exists() || fs::read(&path).with_context(|| format!("cannot read {}", path.display()))? != text {
                 secret::replace_public(&path, text)?;
             }
         }
@@ -354,7 +353,7 @@ impl ClusterFolder {
     /// Reads the cluster's genesis document.
     pub fn read_genesis(&self) -> FolderResult<Genesis> {
         let path = self.public_file(GENESIS);
-        Ok(Genesis::parse(read_public(&path)?).context(path.display().to_string())?)
+        Ok(Genesis::parse(read_public(&path)?.into()).context(path.display().to_string())?)
     }
 
     /// Creates the files that all nodes of a new cluster share, and the operator's secrets.
@@ -385,8 +384,7 @@ impl ClusterFolder {
         let (genesis, path) = (self.read_genesis()?, self.public_file(AUTHORITY));
         let key = secret::read(&self.authority_key())?;
         let authority = if path.exists() {
-            let certificate = String::from_utf8(read_public(&path)?).context(path.display().to_string())?;
-            Credential { certificate, key }
+            Credential { certificate: read_public(&path)?, key }
         } else {
             // `ca.pem` is missing, so the certificate is created again from the authority's key.
             let authority = authority::create(genesis.cluster_id(), Some(&key))?;
@@ -500,8 +498,8 @@ fn remove(dir: &Path, stays: bool) -> io::Result<()> {
     Ok(())
 }
 
-fn read_public(path: &Path) -> FolderResult<Vec<u8>> {
-    Ok(fs::read(path).with_context(|| format!("cannot read {}", path.display()))?)
+fn read_public(path: &Path) -> FolderResult<String> {
+    Ok(aegis_files::text::read_issued(path).with_context(|| format!("cannot read {}", path.display()))?)
 }
 
 fn new_key(path: &Path) -> FolderResult<SecretKey> {

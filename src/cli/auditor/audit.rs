@@ -1,6 +1,5 @@
 //! `aegis audit`: verifies and exports the audit log. Each entry contains the hash of the one before (the audit chain).
 
-use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
@@ -206,7 +205,7 @@ fn check_head(chain: VerifiedAuditLog, expected: Option<Digest>) -> Result<(), F
 
 fn verify_file(path: &Path, published: Option<Digest>) -> Result<VerifiedAuditLog, Failure> {
     let unreadable = |error| Failure::context(format!("cannot read {}", path.display()))(error);
-    let mut file = BufReader::new(File::open(path).map_err(unreadable)?);
+    let mut file = BufReader::new(aegis_files::text::open(path).map_err(unreadable)?);
     let (mut verifier, mut line) = (AuditVerifier::expecting(published), Vec::new());
     loop {
         line.clear();

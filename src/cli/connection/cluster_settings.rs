@@ -1,7 +1,6 @@
 //! The roles and the settings of all nodes of a cluster, and the file in which a backup records them.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -98,8 +97,8 @@ impl ClusterSettings {
     /// Returns `None` if there is no such file.
     pub(crate) fn read(path: &Path) -> Result<Option<Self>, Failure> {
         let what = format!("cannot read the settings in {}", path.display());
-        match fs::read(path) {
-            Ok(text) => serde_json::from_slice(&text).map_err(|error| {
+        match aegis_files::text::read(path) {
+            Ok(text) => serde_json::from_str(&text).map_err(|error| {
                 let advice = "fetch the file again; or remove it, and name a node.toml with --settings-from";
                 Failure::context(what)(error).ending(Exit::Negative).advise(advice)
             }),

@@ -1,7 +1,6 @@
 //! The context of a command: the global options, the terminal and the cluster.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -137,7 +136,7 @@ impl<'a> Context<'a> {
     pub(crate) fn authority(&self) -> Result<Option<Vec<u8>>, Failure> {
         let read = |path: &Path| {
             let unreadable = format!("cannot read {}", path.display());
-            fs::read(path).map(Some).map_err(Failure::context(unreadable))
+            aegis_files::text::read(path).map(|pem| Some(pem.into())).map_err(Failure::context(unreadable))
         };
         let beside = |token: &PathBuf| secret::parent(token).join(AUTHORITY);
         match (&self.global.ca_file, self.global.token_file.as_ref().map(beside)) {

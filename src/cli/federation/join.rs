@@ -1,7 +1,6 @@
 //! `aegis federation join`: has the seats sign a body's registration, and hands it to the parent.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use aegis_answers::signers;
@@ -88,13 +87,12 @@ pub(super) async fn run(context: &mut Context<'_>, args: &FederationJoinArgs) ->
 impl FederationJoinArgs {
     /// Returns the way to the parent, as far as the options name it.
     fn access(&self, context: &Context<'_>, is_same_cluster: bool) -> Result<ParentAccess, Failure> {
-        let read = |path: &Path| fs::read(path).map_err(Failure::context(path.display().to_string()));
         let (endpoints, token_file, authority) = if is_same_cluster && self.parent_endpoint.is_empty() {
             (&context.global.endpoint, context.global.token_file.as_deref(), context.authority()?)
         } else {
             (&self.parent_endpoint, None, None)
         };
-        let authority = self.parent_ca_file.as_deref().map(read).transpose()?.or(authority);
+        let authority = self.parent_ca_file.as_deref().map(aegis_client::trusted::read).transpose()?.or(authority);
         let token = self.parent_token_file.as_deref().or(token_file).map(secret::read).transpose();
         Ok(ParentAccess {
             endpoints: endpoints.clone(),

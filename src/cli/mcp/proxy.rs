@@ -72,7 +72,7 @@ fn read_policy(args: &ProxyArgs) -> Result<(ProxyPolicy, String), Failure> {
     };
     let unreadable = || Failure::context(format!("cannot read {}", file.display()));
     let found = fs::canonicalize(located(file, args.key.as_deref())?).map_err(unreadable())?;
-    let text = fs::read_to_string(&found).map_err(unreadable())?;
+    let text = aegis_files::text::read(&found).map_err(unreadable())?;
     match ProxyPolicy::parse(&text, secret::parent(&found)) {
         Ok(policy) => Ok((policy, text)),
         Err(error) => Err(Failure::say(Exit::Usage, format_args!("{}: {error}", found.display()))),

@@ -65,7 +65,9 @@ impl OldNodes {
         for file in files {
             let config = Config::load_file(file.as_ref()).map_err(Failure::failed)?;
             // The file may have been copied without its genesis document.
-            if fs::read(&config.cluster.genesis).is_ok_and(|genesis| Digest::of(genesis) != cluster) {
+            if aegis_files::text::read_issued(&config.cluster.genesis)
+                .is_ok_and(|genesis| Digest::of(genesis) != cluster)
+            {
                 let what = format_args!("{} belongs to another cluster", file.as_ref().display());
                 return Err(Failure::say(Exit::Negative, what));
             }

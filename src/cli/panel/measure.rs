@@ -21,6 +21,9 @@ use crate::terminal::text_file;
 pub(crate) struct MeasureArgs {
     /// A table (.csv, .xlsx) with a row for each question, a column `truth`, and a column for each voter
     file: PathBuf,
+    /// The table's text encoding, like windows-1252, if it is not UTF-8 and has no byte order mark
+    #[arg(long, value_name = "NAME")]
+    encoding: Option<String>,
     #[command(flatten)]
     panels: Panels,
     /// Also measure with this many planted agents of each kind
@@ -65,7 +68,7 @@ const RULES: [(Rule, &str); 7] = [
 pub(super) fn run(context: &mut Context<'_>, args: &MeasureArgs) -> Result<(), Failure> {
     let name = text_file::name_of(&args.file);
     let refused = |fault: TableFault| Failure::say(Exit::Failed, format_args!("{name}: {}", plain(&fault.to_string())));
-    let file = DecodedFile::read(text_file::read_bytes(&args.file, BYTES_MAX)?, None, BYTES_MAX);
+    let file = DecodedFile::read(text_file::read_bytes(&args.file, BYTES_MAX)?, args.encoding.as_deref(), BYTES_MAX);
     let table = file.map_err(TableFault::from).and_then(|file| AnswerTable::read(&file)).map_err(refused)?;
     let (questions, voters) = (table.truths.len(), table.voters.len());
     if args.panels.size.is_some_and(|size| usize::from(size) > voters) {

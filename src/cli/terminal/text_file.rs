@@ -1,20 +1,19 @@
-//! Reads text files that people have written, in UTF-8 or UTF-16.
+//! Reads text files that people have written.
 
 use std::fmt;
 use std::io::Read;
 use std::path::Path;
 
 use aegis_crypto::JsonError;
+use aegis_files::text;
 
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 /// Reads a text of at most `bytes_max` bytes from a file, or from standard input if the path is `-`.
 pub(crate) fn read(path: &Path, bytes_max: usize) -> Result<String, Failure> {
-    decode(&read_bytes(path, bytes_max)?).map_err(|place| {
-        let shown = name_of(path);
-        Failure::say(Exit::Failed, format_args!("line {place} of {shown} is not valid UTF-8; save the text as UTF-8"))
-    })
+    text::decode(&read_bytes(path, bytes_max)?, None)
+        .map_err(Failure::context(format!("cannot read {}", name_of(path))))
 }
 
 /// Names a file in a message.
@@ -80,53 +79,9 @@ fn habit(text: &str, error: &JsonError) -> Option<&'static str> {
     })
 }
 
-/// Decodes UTF-8, or UTF-16 as Windows writes it. The error is the number of the first line that is neither.
-pub(crate) fn decode(bytes: &[u8]) -> Result<String, usize> {
-    let utf_16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        let (pairs, rest) = bytes.as_chunks::<2>();
-        let units: Vec<u16> = pairs.iter().map(|pair| unit(*pair)).collect();
-        String::from_utf16(&units).ok().filter(|_| rest.is_empty()).ok_or(1)
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => return utf_16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => return utf_16(rest, u16::from_be_bytes),
-        // Without a byte order mark, the first character tells the byte order, since it is ASCII in JSON.
-        [_, 0, ..] => return utf_16(bytes, u16::from_le_bytes),
-        [0, _, ..] => return utf_16(bytes, u16::from_be_bytes),
-        _ => {}
-    }
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    let text = str::from_utf8(bytes).map_err(|error| {
-        let before = bytes.get(..error.valid_up_to()).unwrap_or_default();
-        let ends = before.iter().filter(|byte| **byte == b'\n').count();
-        ends.saturating_add(1)
-    });
-    text.map(str::to_owned)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_text_file_is_read_the_same_in_every_encoding() {
-        let text = "{\"title\":\r\n\"Zoë\"}";
-        let le = text.encode_utf16().flat_map(u16::to_le_bytes);
-        let be = text.encode_utf16().flat_map(u16::to_be_bytes);
-        let (le, be): (Vec<u8>, Vec<u8>) = (le.collect(), be.collect());
-        for saved in [
-            text.as_bytes().to_vec(),
-            [b"\xef\xbb\xbf", text.as_bytes()].concat(),
-            [b"\xff\xfe", &le[..]].concat(),
-            [b"\xfe\xff", &be[..]].concat(),
-            le,
-            be,
-        ] {
-            assert_eq!(decode(&saved).as_deref(), Ok(text));
-        }
-        assert_eq!(decode(b"{\"title\":\n\"Zo\xeb\"}"), Err(2));
-        assert_eq!(decode(b"\xff\xfe{"), Err(1));
-    }
 
     #[test]
     fn common_mistakes_in_json_are_refused_with_a_suggestion() {

@@ -1,6 +1,5 @@
 //! Reads from all nodes, and recounts decisions with the voter's genesis document.
 
-use std::fs;
 use std::io::Cursor;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -32,9 +31,7 @@ struct TrustedDocuments {
 
 impl VerifiedNodes {
     pub(super) fn new(client: Client, genesis: &Path, foundings: &[PathBuf]) -> Result<Self, Failure> {
-        let text = fs::read(genesis).map_err(Failure::context(format!("cannot read {}", genesis.display())))?;
-        let genesis = Genesis::parse(text).map_err(Failure::context(genesis.display()))?;
-        let foundings = trusted::read_foundings(foundings, &genesis)?;
+        let (genesis, foundings) = trusted::trusted_documents(genesis, foundings)?;
         Ok(Self { client, trusted: Arc::new(TrustedDocuments { genesis, foundings }) })
     }
 

@@ -113,7 +113,7 @@ mod tests {
             lines.replace("0.501", "5.01E-01").into_bytes(),
         ];
         for file in files {
-            let text = text_file::decode(&file).unwrap();
+            let text = aegis_files::text::decode(&file, None).unwrap();
             assert_eq!(parse(&text).unwrap(), standard(), "{text}");
         }
     }

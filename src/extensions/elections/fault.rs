@@ -45,8 +45,6 @@ pub(super) enum FileFault {
     Empty,
     #[error(transparent)]
     Unreadable(SheetFault),
-    #[error("the text is not valid {encoding}; pass its encoding with --encoding")]
-    Undecodable { encoding: &'static str },
     #[error(
         "this is PrefLib's old format, from before September 2022; preflib.org has the same file in the \
          current format"
@@ -232,11 +230,7 @@ pub(super) enum FileFault {
 
 impl From<SheetError> for UncountableFile {
     fn from(error: SheetError) -> Self {
-        let fault = match error.fault {
-            SheetFault::Undecodable { encoding } => FileFault::Undecodable { encoding },
-            fault => FileFault::Unreadable(fault),
-        };
-        fault.at(error.line.unwrap_or(1))
+        FileFault::Unreadable(error.fault).at(error.line.unwrap_or(1))
     }
 }
 

@@ -41,7 +41,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use aegis_ledger::OptionId;
-use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
+use aegis_spreadsheets::{DecodedFile, ForeignFile};
 
 use ballots::Ballots;
 pub use candidates::UnknownCandidate;
@@ -163,11 +163,7 @@ pub fn read(file: &Path, options: &ReadOptions, winners: WinnersOf<'_>) -> Resul
 pub fn parse(bytes: Vec<u8>, options: &ReadOptions, winners: WinnersOf<'_>) -> Result<Election, UncountableFile> {
     let file = DecodedFile::read(bytes, options.encoding.as_deref(), FILE_BYTES_MAX)?;
     let mut election = ElectionFormat::of(file.text())?.parse(&file, options, winners)?;
-    let mut remarks = file.origin().remarks();
-    if let (Some(remark), FileOrigin::Text { .. }) = (remarks.last_mut(), file.origin()) {
-        remark.push_str(" You can also name the encoding with --encoding.");
-    }
-    election.remarks.file.extend(remarks);
+    election.remarks.file.extend(file.origin().remarks());
     Ok(election)
 }
 

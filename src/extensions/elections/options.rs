@@ -16,7 +16,7 @@ pub struct Expectation {
 /// Columns of tables are named by their headings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReadOptions {
-    /// The text encoding. By default it is detected.
+    /// The encoding of a text without a byte order mark. The default is UTF-8.
     pub encoding: Option<String>,
     /// A ballot ends where it leaves out more ranks in a row than this. By default, no gap ends a ballot.
     pub skipped_ranks_max: Option<usize>,

@@ -187,7 +187,6 @@ fn a_file_is_read_in_every_common_encoding() {
             ("UTF-16, the other way", marked(b"\xfe\xff", wide(true))),
             ("empty lines below", format!("{text}\n\n  \n").into()),
             ("no last line end", text.trim_end().into()),
-            ("a fence around", format!("```csv\n{text}```\n").into()),
             ("decomposed accents", text.nfd().collect::<String>().into()),
         ] {
             let read = parse(bytes, &ReadOptions::default()).unwrap();
@@ -195,20 +194,16 @@ fn a_file_is_read_in_every_common_encoding() {
             assert_eq!(Election { reading: expected.reading.clone(), ..read }, expected, "{how}: {text}");
         }
     }
-    // Half of the bytes are zero, as in UTF-16 with Latin letters.
-    let text = PREFLIB.replace("山田 花子", "Hanako").replace("Οδυσσέας", "Cyd");
-    let bytes = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(parse(bytes, &ReadOptions::default()).unwrap(), read_text(&text).unwrap());
 }
 
 #[test]
-fn an_old_encoding_is_guessed_with_a_remark_or_given_by_name() {
+fn an_old_encoding_must_be_named() {
     let text = "Zoë Müller,François\n1,2\n2,1\n1,2\n";
     let (bytes, _, _) = encoding_rs::WINDOWS_1252.encode(text);
-    let guessed = parse(bytes.to_vec(), &ReadOptions::default()).unwrap();
-    assert!(guessed.remarks.file[0].contains("--encoding"));
+    let refused = parse(bytes.to_vec(), &ReadOptions::default()).unwrap_err().to_string();
+    assert!(refused.contains("--encoding windows-1252"), "{refused}");
     let told = parse(bytes.to_vec(), &encoded("latin1")).unwrap();
-    assert_eq!((told.names(), told.remarks.file.len()), (guessed.names(), 0));
+    assert_eq!(told.names(), ["Zoë Müller", "François"]);
     assert_eq!(named(&told), named(&read_text(text).unwrap()));
 
     let mut damaged = PREFLIB.as_bytes().to_vec();

@@ -94,7 +94,7 @@ pub(crate) enum CallApprovers {
 impl ProxyPolicy {
     /// Paths are relative to `folder`, and the server runs there.
     pub fn parse(text: &str, folder: &Path) -> Result<Self, ProxyError> {
-        let file: PolicyFile = toml::from_str(text.trim_start_matches('\u{feff}')).map_err(denied)?;
+        let file: PolicyFile = toml::from_str(text).map_err(denied)?;
         let address = match (file.command, file.url) {
             (Some(command), None) if file.token_file.is_none() => ServerAddress::program(command, folder, file.env)?,
             (None, Some(url)) if file.env.is_empty() => {
@@ -236,7 +236,7 @@ pub fn policy_for(command: &[String]) -> String {
 impl ProxyPolicy {
     /// Adds the tools that are missing to this policy's text. One of these approvers must approve each of their calls.
     pub fn completed(&self, text: &str, tools: &[Tool], approvers: &[AgentId]) -> String {
-        let mut policy = format!("{}\n", text.trim_start_matches('\u{feff}').trim_end());
+        let mut policy = format!("{}\n", text.trim_end());
         if self.tools.is_empty() && !policy.contains("withdraw_tool") {
             // Frameworks refuse two servers that have a tool of the same name.
             let suffix = Digest::of(self.address.shown().to_string()).to_string();

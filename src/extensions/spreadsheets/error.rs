@@ -1,5 +1,7 @@
 //! The reasons why a file cannot be read as a table.
 
+use aegis_files::text::NotText;
+
 use crate::foreign::ForeignFile;
 
 /// A file cannot be read as a table.
@@ -31,7 +33,10 @@ pub enum SheetFault {
     DamagedWorkbook { reason: String },
     #[error("{label:?} is not a known encoding; use one like utf-8, windows-1252 or shift_jis")]
     UnknownEncoding { label: String },
-    #[error("the text is not valid {encoding}; save it as UTF-8")]
+    #[error(
+        "the text is not valid {encoding}; name its encoding, like --encoding windows-1252, save it in Excel as \
+         \"CSV UTF-8\", or use the workbook (.xlsx) itself"
+    )]
     Undecodable { encoding: &'static str },
     #[error("a quotation mark is missing")]
     Quotation,
@@ -48,6 +53,15 @@ impl SheetFault {
         let reason = reason.to_string();
         let reason = reason.chars().filter(|char| !char.is_control());
         Self::DamagedWorkbook { reason: reason.take(REASON_CHARS_MAX).collect() }
+    }
+}
+
+impl From<NotText> for SheetError {
+    fn from(error: NotText) -> Self {
+        match error {
+            NotText::Malformed { line, encoding } => SheetFault::Undecodable { encoding }.at(line),
+            NotText::ZeroByte => SheetFault::Foreign(ForeignFile::BINARY).into(),
+        }
     }
 }
 

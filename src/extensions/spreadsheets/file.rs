@@ -1,10 +1,11 @@
 //! Turns the bytes of a file into text. The content decides how, not the file's name.
 
+use aegis_files::text::{self, Encoding};
+
 use crate::error::{SheetError, SheetFault};
 use crate::foreign::ForeignFile;
 use crate::sheet::Sheet;
-use crate::workbook::WorkbookSheet;
-use crate::{decode, workbook};
+use crate::workbook::{self, WorkbookSheet};
 
 /// The text of a file. Its lines end with `\n`, and it has no null character. A workbook's sheet becomes CSV with a line
 /// for each row.
@@ -18,11 +19,7 @@ pub struct DecodedFile {
 /// The kind of file from which a text was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FileOrigin {
-    Text {
-        encoding: &'static str,
-        /// Whether the encoding is only the most likely one, so that the user should check the result.
-        is_guessed: bool,
-    },
+    Text { encoding: &'static str },
     Workbook(WorkbookSheet),
 }
 
@@ -42,12 +39,17 @@ impl DecodedFile {
             let origin = FileOrigin::Workbook(sheet);
             return Ok(Self { text, origin, row_bytes_max });
         }
-        let (encoding, is_guessed) = decode::encoding_of(&bytes, encoding)?;
-        Ok(Self {
-            text: decode::text(bytes, encoding)?,
-            origin: FileOrigin::Text { encoding: encoding.name(), is_guessed },
-            row_bytes_max,
-        })
+        let named = |label: &str| {
+            Encoding::for_label(label.as_bytes()).ok_or_else(|| SheetFault::UnknownEncoding { label: label.to_owned() })
+        };
+        let encoding = text::encoding_of(&bytes, encoding.map(named).transpose()?);
+        let mut text = text::decode(&bytes, Some(encoding))?;
+        drop(bytes);
+        if text.contains('\r') {
+            text = text.replace("\r\n", "\n");
+            text = text.replace('\r', "\n");
+        }
+        Ok(Self { text, origin: FileOrigin::Text { encoding: encoding.name() }, row_bytes_max })
     }
 
     pub fn text(&self) -> &str {
@@ -71,21 +73,13 @@ impl FileOrigin {
     /// Sentences that tell the user about choices that may have been wrong.
     pub fn remarks(&self) -> Vec<String> {
         let mut remarks = Vec::new();
-        match self {
-            Self::Text { is_guessed: false, .. } => {}
-            Self::Text { encoding, .. } => remarks.push(format!(
-                "The file does not name its encoding, and was read as {encoding}. If names look wrong, save it as \
-                 UTF-8."
-            )),
-            Self::Workbook(sheet) => {
-                if !sheet.later_sheets.is_empty() {
-                    let (name, later) = (&sheet.name, sheet.later_sheets.join("\", \""));
-                    remarks.push(format!("Only the sheet \"{name}\" was read, not \"{later}\"."));
-                }
-                if sheet.has_hidden_rows {
-                    let remark = "The workbook has hidden or filtered rows. They are read like all others.";
-                    remarks.push(remark.to_owned());
-                }
+        if let Self::Workbook(sheet) = self {
+            if !sheet.later_sheets.is_empty() {
+                let (name, later) = (&sheet.name, sheet.later_sheets.join("\", \""));
+                remarks.push(format!("Only the sheet \"{name}\" was read, not \"{later}\"."));
+            }
+            if sheet.has_hidden_rows {
+                remarks.push("The workbook has hidden or filtered rows. They are read like all others.".to_owned());
             }
         }
         remarks

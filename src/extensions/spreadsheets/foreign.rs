@@ -30,7 +30,10 @@ const PARTS: [(&str, &str, &str); 4] = [
 impl ForeignFile {
     pub const MARKUP: Self =
         Self { what: "a web page or XML", way_out: "download the file itself, not the page that shows it" };
-    pub(crate) const BINARY: Self = Self { what: "not a text", way_out: "save the table as CSV or .xlsx" };
+    pub(crate) const BINARY: Self = Self {
+        what: "not a text, or UTF-16 without a byte order mark",
+        way_out: "save the table as \"CSV UTF-8\" or .xlsx",
+    };
 
     pub(crate) fn by_signature(bytes: &[u8]) -> Option<Self> {
         let mut known = SIGNATURES.into_iter();

@@ -1,12 +1,11 @@
 //! Reads tables as people save them, and writes tables that spreadsheets open safely.
 //!
-//! Reading has two steps. [`DecodedFile::read`] turns a text in any usual encoding, or an Excel workbook, into text.
+//! Reading has two steps. [`DecodedFile::read`] turns a text file or an Excel workbook into text.
 //! [`Sheet`] splits this text into rows, each with the line at which the user finds it.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod archive;
-mod decode;
 mod error;
 mod file;
 mod foreign;

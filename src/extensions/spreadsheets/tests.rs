@@ -1,9 +1,5 @@
 use std::io::{Cursor, Write as _};
 
-use encoding_rs::{
-    BIG5, EUC_KR, Encoding, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252, WINDOWS_1253, WINDOWS_1254,
-    WINDOWS_1255, WINDOWS_1256,
-};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use zip::write::SimpleFileOptions;
@@ -72,7 +68,7 @@ fn the_separator_is_detected_or_declared() {
         ("a, b\tc\rd, e\tf\r", ["1:a, b|c", "2:d, e|f"]),
         ("sep=;\r\na,b,c;d\r\ne,f,g;h", ["2:a,b,c|d", "3:e,f,g|h"]),
         ("\"SEP=:\"\na:b\nc:d", ["2:a|b", "3:c|d"]),
-        ("\n\na\n\n\nb\n\u{1a}", ["3:a", "6:b"]),
+        ("\n\na\n\n\nb\n", ["3:a", "6:b"]),
         ("a,\"b\nc\"\nd, \"e\"\n", ["1:a|b\nc", "3:d|e"]),
     ] {
         assert_eq!(shown(text), expected, "{text:?}");
@@ -87,34 +83,15 @@ fn a_stray_quotation_mark_does_not_swallow_rows() {
 }
 
 #[test]
-fn older_encodings_are_guessed() {
-    let lists: [(&Encoding, &str); 19] = [
-        (WINDOWS_1252, "Jürgen Müller\nAnn Lee"),
-        (WINDOWS_1252, "José García\nBen"),
-        (WINDOWS_1252, "Zoë Adams\nBen"),
-        (WINDOWS_1252, "Søren Ødegård\nÅsa Lind"),
-        (WINDOWS_1252, "Hélène Lefèvre\nFrançois Noël"),
-        (WINDOWS_1250, "Łukasz Wałęsa\nMałgorzata Dąbrowska"),
-        (WINDOWS_1252, "Hélène Roy\nBen"),
-        (WINDOWS_1252, "Anaïs Benoît\nBen"),
-        (WINDOWS_1250, "Jiří Dvořák\nTomáš Černý"),
-        (WINDOWS_1250, "Győző Erdős\nBen"),
-        (WINDOWS_1251, "Иван Петров\nМария Смирнова"),
-        (WINDOWS_1253, "Γιώργος Παπαδόπουλος\nΜαρία Νικολάου"),
-        (WINDOWS_1254, "Ayşe Yılmaz\nÇağla Doğan"),
-        (WINDOWS_1255, "דוד כהן\nשרה לוי"),
-        (WINDOWS_1256, "محمد عبد الله\nفاطمة الزهراء"),
-        (SHIFT_JIS, "氏名\n山田 花子\n佐藤 太郎"),
-        (GBK, "姓名\n王小明\n张伟\n李娜"),
-        (BIG5, "姓名\n陳大文\n林志玲\n黃美華"),
-        (EUC_KR, "이름\n김민준\n박서연"),
-    ];
-    let wrong = lists.into_iter().filter_map(|(encoding, text)| {
-        let file = DecodedFile::read(encoding.encode(text).0.into(), None, BYTES_MAX).unwrap();
-        assert_eq!(file.origin().remarks().len(), 1, "{text}");
-        (file.text() != text).then_some(file)
-    });
-    assert_eq!(wrong.collect::<Vec<_>>(), []);
+fn an_older_encoding_is_read_only_if_it_is_named() {
+    let bytes = b"Name\r\nH\xe9l\xe8ne\r\n";
+    for (label, expected) in [("windows-1252", "Name\nHélène\n"), ("windows-1250", "Name\nHélčne\n")] {
+        assert_eq!(DecodedFile::read(bytes.into(), Some(label), BYTES_MAX).unwrap().text(), expected);
+    }
+    let error = read(bytes).unwrap_err().to_string();
+    for part in ["line 2: the text is not valid UTF-8", "--encoding windows-1252", "\"CSV UTF-8\"", "workbook"] {
+        assert!(error.contains(part), "{error}");
+    }
 }
 
 #[test]
@@ -132,7 +109,8 @@ fn the_error_for_another_kind_of_file_names_it() {
         (zipped("members.csv"), "unpack it first"),
         (b"PK\x03\x04".to_vec(), "the workbook is damaged"),
         (b"\xd0\xcf\x11\xe0".to_vec(), "(.xls)"),
-        (b"\x89PNG\r\n\x1a\n\0\0\0\r".to_vec(), "not a text"),
+        (b"\x89PNG\r\n\x1a\n\0\0\0\r".to_vec(), "not valid UTF-8"),
+        (b"Z\0o\0\xeb\0".to_vec(), "UTF-16 without a byte order mark"),
         (b"Name\nAnn Lee\0\n".to_vec(), "not a text"),
         (vec![b'a'; BYTES_MAX + 1], "larger than 1 MB"),
     ] {
@@ -235,7 +213,7 @@ proptest! {
             0 => text.into(),
             1 => marked.into(),
             2 => marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-            _ => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            _ => marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         };
         prop_assert_eq!(read(bytes).unwrap(), expected);
     }

@@ -124,7 +124,7 @@ impl ClusterFolder {
         }
         roots.certify(dir, id, &[hosts, &register.names].concat(), own)?;
         register.write(&self.operator())?;
-        Ok(certificate_digests(&String::from_utf8_lossy(&read_public(&dir.join(FILES[0].1))?))[0])
+        Ok(certificate_digests(&read_public(&dir.join(FILES[0].1))?)[0])
     }
 }
 

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::{Config, certificate_digests};
 use aegis_crypto::{Digest, Jwk, SecretKey};
-use aegis_files::secret;
+use aegis_files::{secret, text};
 use aegis_ledger::Genesis;
 use aegis_node::api_certificate;
 use aegis_node::validators::seat_keys::{SEAT_KEYS, SeatKeyFiles};
@@ -58,7 +58,7 @@ impl NodeFolder {
         let files = SeatKeyFiles::in_folder(&self.0);
         files.check()?;
         let authority = self.0.join(AUTHORITY);
-        let authorities = authority.try_exists()?.then(|| fs::read_to_string(authority)).transpose()?;
+        let authorities = authority.try_exists()?.then(|| text::read(authority)).transpose()?;
         Ok(NodeKeys {
             node_key: node_key?,
             api_key: api_key?,
@@ -148,8 +148,8 @@ impl NodeFolder {
         let newest = |name| Some(incoming.join(name)).filter(|path| path.exists()).unwrap_or_else(|| self.0.join(name));
         let [(_, node, node_key), (_, api, api_key)] = FILES;
         let credentials = Credentials::from_pem(
-            &fs::read_to_string(newest(AUTHORITY))?,
-            &fs::read_to_string(newest(node))?,
+            &text::read(newest(AUTHORITY))?,
+            &text::read(newest(node))?,
             &secret::read_certificate_key(&self.0.join(node_key))?,
         )?;
         let certified = (credentials.cluster_id().0, credentials.node_id().get());
@@ -219,6 +219,6 @@ fn member(dir: &Path) -> Result<Option<(Digest, u64)>> {
     if !dir.join(CONFIG).try_exists()? {
         return Ok(None);
     }
-    let genesis = Genesis::parse(fs::read(dir.join(GENESIS)).context(GENESIS)?)?;
+    let genesis = Genesis::parse(text::read_issued(dir.join(GENESIS)).context(GENESIS)?.into())?;
     Ok(Some((genesis.cluster_id(), Config::load_file(&dir.join(CONFIG))?.node.id)))
 }

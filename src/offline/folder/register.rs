@@ -3,7 +3,6 @@
 //! It has only what commands have done with this copy of the folder. So they believe a running cluster first.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::io;
 use std::ops::Not;
 use std::path::Path;
@@ -125,10 +124,10 @@ impl Register {
     pub fn read(operator: &Path) -> FolderResult<Option<Self>> {
         let path = operator.join(FILE);
         let what = || format!("cannot read {}", path.display());
-        match fs::read(&path) {
+        match aegis_files::text::read(&path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             text => {
-                let read = serde_json::from_slice(&text.with_context(what)?);
+                let read = serde_json::from_str(&text.with_context(what)?);
                 Ok(Some(read.with_context(what)?))
             }
         }

@@ -1,6 +1,5 @@
 //! Reads a backup of drafts, and finds what was deleted after it.
 
-use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
@@ -42,7 +41,7 @@ fn open(file: &Path, cluster: Digest) -> Result<DraftsBackup> {
 }
 
 fn add_list(deletions: &mut DeletionList, path: &Path) -> Result<()> {
-    match fs::read_to_string(path) {
+    match aegis_files::text::read(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
         lines => Ok(deletions.add_lines(&lines?)?),
     }

@@ -2,7 +2,6 @@
 //!
 //! `aegis snapshot save` writes this list beside each snapshot, so an older snapshot in the same folder finds a newer list.
 
-use std::fs::File;
 use std::io::{BufRead as _, BufReader, ErrorKind};
 use std::path::Path;
 
@@ -34,7 +33,7 @@ struct ErasureLine {
 
 /// Reads the orders. Returns `None` if there is no such file.
 pub(super) fn read_list(path: &Path) -> Result<Option<Vec<(ErasureNo, ErasureRecord)>>> {
-    let file = match File::open(path) {
+    let file = match aegis_files::text::open(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
         file => file.with_context(|| format!("cannot read {}", path.display()))?,
     };

@@ -19,6 +19,8 @@ use rustix::process::{getegid, geteuid, getgroups};
 use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
+use crate::text;
+
 /// Permissions of a secret file and of a folder that holds some.
 pub const FILE_MODE: u32 = 0o600;
 /// Permissions of a file that everyone may read.
@@ -90,13 +92,13 @@ fn mount_advice() -> &'static str {
 
 /// Reads a secret, unless other users may read it too. White space and invisible characters around it are left out.
 pub fn read(path: &Path) -> Result<Zeroizing<String>, SecretError> {
-    let is_padding = |char: char| char.is_whitespace() || matches!(char, '\0' | '\u{200b}'..='\u{200f}' | '\u{feff}');
+    let is_padding = |char: char| char.is_whitespace() || matches!(char, '\u{200b}'..='\u{200f}' | '\u{feff}');
     Ok(Zeroizing::new(read_lines(path)?.trim_matches(is_padding).to_owned()))
 }
 
 /// Like [`read`], but the lines keep their numbers.
 pub fn read_lines(path: &Path) -> Result<Zeroizing<String>, SecretError> {
-    text(path, &read_where(path, is_private)?)
+    decoded(path, &read_where(path, is_private)?)
 }
 
 /// Reads the private key of a certificate. Unlike other secrets it may be readable for a group of this process.
@@ -104,7 +106,7 @@ pub fn read_certificate_key(path: &Path) -> Result<Zeroizing<String>, SecretErro
     let is_safe = |path: &Path, metadata: &Metadata| {
         is_private(path, metadata) || (mode(metadata) == SHARED_MODE && is_for_our_group(metadata))
     };
-    text(path, &read_where(path, is_safe)?)
+    decoded(path, &read_where(path, is_safe)?)
 }
 
 fn read_where(path: &Path, is_safe: impl FnOnce(&Path, &Metadata) -> bool) -> Result<Zeroizing<Vec<u8>>, SecretError> {
@@ -125,23 +127,9 @@ fn read_where(path: &Path, is_safe: impl FnOnce(&Path, &Metadata) -> bool) -> Re
     Ok(bytes)
 }
 
-fn text(path: &Path, bytes: &[u8]) -> Result<Zeroizing<String>, SecretError> {
-    let source = || io::Error::new(io::ErrorKind::InvalidData, "it is not a text; save it as UTF-8");
-    decoded(bytes).ok_or_else(|| SecretError::Read { path: path.to_owned(), source: source() })
-}
-
-/// Decodes UTF-8, or UTF-16 as PowerShell and Notepad write it, and removes the byte order mark.
-fn decoded(bytes: &[u8]) -> Option<Zeroizing<String>> {
-    let (unit, rest): (fn([u8; 2]) -> u16, _) = match bytes {
-        [0xff, 0xfe, rest @ ..] => (u16::from_le_bytes, rest),
-        [0xfe, 0xff, rest @ ..] => (u16::from_be_bytes, rest),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => return Some(Zeroizing::new(str::from_utf8(rest).ok()?.to_owned())),
-    };
-    let mut text = Zeroizing::new(String::with_capacity(2 * rest.len()));
-    for char in char::decode_utf16(rest.as_chunks().0.iter().copied().map(unit)) {
-        text.push(char.ok()?);
-    }
-    Some(text)
+fn decoded(path: &Path, bytes: &[u8]) -> Result<Zeroizing<String>, SecretError> {
+    let text = text::decode(bytes, None).map(Zeroizing::new);
+    text.map_err(|error| SecretError::Read { path: path.to_owned(), source: error.into() })
 }
 
 /// Reads a secret like [`read`]; `None` if there is no such file.
@@ -190,7 +178,7 @@ fn is_credential(path: &Path, metadata: &Metadata) -> bool {
 /// Reads a private key in PEM or DER.
 pub fn read_key(path: &Path) -> Result<SecretKey, SecretError> {
     let bytes = read_where(path, is_private)?;
-    let key = SecretKey::from_file(decoded(&bytes).as_ref().map_or(&bytes, |text| text.as_bytes()));
+    let key = SecretKey::from_file(decoded(path, &bytes).as_ref().map_or(&bytes, |text| text.as_bytes()));
     key.map_err(|source| SecretError::Key { path: path.to_owned(), source })
 }
 
@@ -323,7 +311,7 @@ mod tests {
         let texts = [
             format!("{text}\n\n"),
             format!("\u{feff}{text}\r\n"),
-            format!("\n \t{text}\u{a0}\u{200b}\0"),
+            format!("\n \t{text}\u{a0}\u{200b}"),
             text.replace('\n', "  \r\n"),
         ];
         let units = Vec::from_iter(texts[1].encode_utf16());

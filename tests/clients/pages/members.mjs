@@ -31,6 +31,17 @@ await shown(owner, 'Jürgen Müller');
 await shown(owner, 'hidden or filtered rows');
 await examine(owner, 'invite-workbook');
 await button(owner, 'Back').click();
+
+// A list in an older encoding is read once the owner has chosen that encoding.
+const older = Buffer.from('Name\nHélène Roy\n', 'latin1');
+await upload(older);
+await shown(owner, /line 2: the text is not valid UTF-8; choose its encoding/i);
+await owner.getByLabel('Encoding of a CSV file').selectOption('windows-1252');
+await upload(older);
+await owner.getByRole('rowheader', { name: 'Hélène Roy' }).waitFor();
+await button(owner, 'Back').click();
+await owner.getByLabel('Encoding of a CSV file').selectOption('UTF-8');
+
 await upload('Name;Weight\nAnn Lee;3\n');
 await shown(owner, 'Votes here do not use weights');
 await button(owner, 'Back').click();

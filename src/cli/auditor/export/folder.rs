@@ -27,12 +27,13 @@ impl ExportFolder<'_> {
         self.path(name).exists()
     }
 
+    /// Returns the exact bytes of a file, which the manifest's digest covers.
     pub(crate) fn read(self, name: &str) -> Result<Vec<u8>, Failure> {
-        Ok(trusted::read(&self.path(name))?)
+        fs::read(self.path(name)).map_err(unreadable(&self.path(name)))
     }
 
     pub(crate) fn head(self) -> Result<ExportHead, Failure> {
-        let head: ExportHead = serde_json::from_slice(&self.read(HEAD)?).map_err(self.invalid(HEAD))?;
+        let head: ExportHead = serde_json::from_slice(&trusted::read(&self.path(HEAD))?).map_err(self.invalid(HEAD))?;
         if head.version != VERSION {
             let found = plain(&head.version);
             let what = format!("the export has version {found}, but this program knows only version {VERSION}");
@@ -60,7 +61,7 @@ impl ExportFolder<'_> {
         if !self.has(MANIFEST) {
             return Ok(None);
         }
-        let manifest = Manifest::parse(&String::from_utf8_lossy(&self.read(MANIFEST)?));
+        let manifest = Manifest::parse(&String::from_utf8_lossy(&trusted::read(&self.path(MANIFEST))?));
         let changed = || Failure::say(Exit::Negative, format_args!("{} was changed", self.path(MANIFEST).display()));
         manifest.ok_or_else(changed).map(Some)
     }

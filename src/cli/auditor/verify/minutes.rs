@@ -34,8 +34,7 @@ pub(super) fn verify(
     foundings: &[PathBuf],
 ) -> Result<(), Failure> {
     let foundings = trusted::read_foundings(foundings, genesis)?;
-    let file =
-        std::fs::read(files.verified).map_err(Failure::context(format!("cannot read {}", files.verified.display())))?;
+    let file = trusted::read(files.verified)?;
     let minutes = files.check(&mut printed, |checks| ProvenMinutes::verify(checks, &file, genesis, &foundings))?;
     let (meeting, attendees) = (&minutes.replay.meeting, &minutes.replay.attendees);
     let found = MinutesJson {

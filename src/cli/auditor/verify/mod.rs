@@ -15,6 +15,7 @@ pub(crate) mod tests;
 mod text;
 
 use std::fs;
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use aegis_client::trusted;
@@ -207,7 +208,9 @@ fn verify_file(
     path: &Path,
     pinned: Option<Genesis>,
 ) -> Result<(), Failure> {
-    let bytes = trusted::read(path)?;
+    let mut bytes = Vec::new();
+    let read = trusted::open_bundle(path)?.read_to_end(&mut bytes);
+    read.map_err(Failure::context(format!("cannot read {}", path.display())))?;
     let needs_bundle = args.has_other_anchor() || args.rule.is_some() || !args.with.is_empty();
     match (CertificateFile::parse(&bytes), pinned) {
         (Err(FormError::Bundle), pinned) if path.is_file() => {

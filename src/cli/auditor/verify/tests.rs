@@ -5,6 +5,7 @@
 
 mod anchors;
 mod decision_files;
+mod encodings;
 mod forks;
 mod judges;
 mod large;

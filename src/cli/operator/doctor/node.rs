@@ -1,6 +1,6 @@
 //! Examines a node on its own machine.
 
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::Path;
@@ -76,10 +76,10 @@ async fn is_closed(address: SocketAddr) -> bool {
 /// Asks the running node for its alarms.
 async fn alarms(address: SocketAddr, authority: &Path) -> Result<Vec<Alarm>, Failure> {
     let unreadable = Failure::context(format!("cannot read {}", authority.display()));
-    let authority = fs::read(authority).map_err(unreadable)?;
+    let authority = aegis_files::text::read(authority).map_err(unreadable)?;
     let ask = async |scheme: &str| {
         let endpoints = [format!("{scheme}://{address}")];
-        let client = Client::new(&endpoints, None, Some(&authority), ANSWER_TIMEOUT)?;
+        let client = Client::new(&endpoints, None, Some(authority.as_bytes()), ANSWER_TIMEOUT)?;
         client.liveness().await
     };
     match ask("http").await {

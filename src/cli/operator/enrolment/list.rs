@@ -43,7 +43,7 @@ pub(super) struct InviteListArgs {
     /// Give members whose id and name are in the list a link that adds a key
     #[arg(long, requires = "file", conflicts_with = "name")]
     add_keys: bool,
-    /// The list's text encoding, like windows-1250; detected by default
+    /// The list's text encoding, like windows-1252, if it is not UTF-8 and has no byte order mark
     #[arg(long, value_name = "NAME", requires = "file", conflicts_with = "name")]
     encoding: Option<String>,
 }

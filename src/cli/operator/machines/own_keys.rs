@@ -1,7 +1,6 @@
 //! Reads the public keys of nodes that make their own keys.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::PathBuf;
 
 use aegis_offline::folder::{ClusterFolder, NodeKeys, NodePlan};
@@ -59,9 +58,10 @@ impl OwnKeysArgs {
             return require_all(context, &remotes, |remote, patience| remote.ask("keys", patience));
         }
         let keys = self.node_keys.iter().zip(hosts).map(|(file, host)| {
-            let text = fs::read(file).map_err(Failure::context(format!("cannot read {}", file.display())))?;
+            let text =
+                aegis_files::text::read(file).map_err(Failure::context(format!("cannot read {}", file.display())))?;
             let what = format!("the keys of {host} are not what `aegis cluster folder keys` prints");
-            serde_json::from_slice(&text).map_err(Failure::context(what))
+            serde_json::from_str(&text).map_err(Failure::context(what))
         });
         keys.collect()
     }

@@ -1,7 +1,6 @@
 //! Keeps the lists that all backups in a folder share. Each function returns its list, which may be empty.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -51,7 +50,7 @@ fn erased_subject(line: &str) -> Option<(String, Option<AgentId>)> {
 }
 
 fn read(list: &Path) -> Result<String, Failure> {
-    match fs::read_to_string(list) {
+    match aegis_files::text::read(list) {
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
         read => read.map_err(Failure::context(format!("cannot read {}", list.display()))),
     }

@@ -15,7 +15,7 @@ pub(super) const OTHER_READING: &str = "`aegis election count --help` lists the 
 
 #[derive(Debug, Args)]
 pub(crate) struct ElectionFileArgs {
-    /// The file's text encoding, like utf-8, windows-1252 or shift_jis; by default it is detected
+    /// The file's text encoding, like windows-1252 or shift_jis, if it is not UTF-8 and has no byte order mark
     #[arg(long, value_name = "NAME", hide_short_help = true)]
     encoding: Option<String>,
     /// End a ballot where it leaves out more than this many ranks in a row; the law of Maine says 1

@@ -123,7 +123,7 @@ fn read_calls(file: Option<&Path>) -> Result<RollCalls, Failure> {
     let Some(path) = file else {
         return RollCalls::parse(HOUSE_VOTES_84).map_err(Failure::failed);
     };
-    let text = std::fs::read_to_string(path).map_err(Failure::context(format!("cannot read {}", path.display())))?;
+    let text = aegis_files::text::read(path).map_err(Failure::context(format!("cannot read {}", path.display())))?;
     let calls = RollCalls::parse(&text).map_err(Failure::context(path.display()))?;
     if calls.members.len() < BILLS.len() {
         return Err(Failure::say(

@@ -56,6 +56,8 @@ struct TypedPerson {
 #[serde(deny_unknown_fields)]
 pub(crate) struct UploadQuery {
     confirm: bool,
+    /// The encoding of a text without a byte order mark. The default is UTF-8.
+    encoding: Option<String>,
     #[serde(default)]
     language: Language,
 }
@@ -197,7 +199,7 @@ pub(crate) async fn uploaded(
             let detail = t!("registrar-file-did-not", seconds = UPLOAD_TIMEOUT.as_secs());
             refusal(StatusCode::REQUEST_TIMEOUT, "request_timeout", detail)
         })??;
-        let list = in_background(move || MemberList::read(bytes.into(), None)).await;
+        let list = in_background(move || MemberList::read(bytes.into(), query.encoding.as_deref())).await;
         let request = ListRequest {
             list: list.map_err(unreadable)?,
             confirm: query.confirm,

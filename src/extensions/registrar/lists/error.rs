@@ -62,6 +62,10 @@ impl ToText for UnreadableList {
 
 /// English keeps the words of the error, which also say what kind of file it is.
 fn unreadable_file(error: &SheetError) -> Text {
+    let in_line = |reason| match error.line {
+        Some(line) => t!("registrar-fault-in-line", line, reason),
+        None => reason,
+    };
     let reason = match &error.fault {
         SheetFault::Foreign(_) => t!("registrar-kind-file-cannot"),
         SheetFault::TooLarge { bytes_max } => {
@@ -77,16 +81,13 @@ fn unreadable_file(error: &SheetError) -> Text {
             return UnreadableList::TooManyColumns { line: error.line.unwrap_or(1) }.to_text();
         }
         SheetFault::DamagedWorkbook { .. } => t!("registrar-workbook-damaged-open"),
-        SheetFault::Undecodable { encoding } => t!("registrar-text-not-valid", encoding),
+        // The error names an option of the command line, where the page has a choice.
+        SheetFault::Undecodable { encoding } => return in_line(t!("registrar-choose-encoding", encoding)),
         SheetFault::Quotation => t!("registrar-quotation-mark-missing"),
-        // Only the command line can name an encoding.
+        // The page offers only known encodings.
         SheetFault::UnknownEncoding { .. } => return Text::untranslated(error),
     };
-    let translated = match error.line {
-        Some(line) => t!("registrar-fault-in-line", line, reason),
-        None => reason,
-    };
-    Text::english_or(error, translated)
+    Text::english_or(error, in_line(reason))
 }
 
 /// A row for which nobody is invited.

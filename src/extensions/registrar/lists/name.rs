@@ -49,7 +49,7 @@ const fn is_east_asian(char: char) -> bool {
     matches!(char, '\u{3040}'..='\u{9fff}' | '\u{ac00}'..='\u{d7af}' | '\u{f900}'..='\u{faff}' | '\u{20000}'..='\u{3ffff}')
 }
 
-pub(super) fn check(name: &str, is_encoding_guessed: bool) -> Result<(), RowFault> {
+pub(super) fn check(name: &str) -> Result<(), RowFault> {
     let has_cells = name.contains([';', '\t', '\n', '|'])
         || (name.contains('@') && name.contains([',', '<']))
         || (name.starts_with('"') && name.matches('"').count() == 1);
@@ -57,7 +57,7 @@ pub(super) fn check(name: &str, is_encoding_guessed: bool) -> Result<(), RowFaul
         Err(RowFault::LongName)
     } else if has_cells || (is_date(name) && !name.contains(char::is_alphabetic)) {
         Err(RowFault::NotAName(quoted(name)))
-    } else if is_garbled(name) || (is_encoding_guessed && is_misdecoded(name)) {
+    } else if is_garbled(name) {
         Err(RowFault::Garbled(quoted(name)))
     } else if is_placeholder(name) {
         Err(RowFault::NoName)
@@ -81,24 +81,6 @@ fn is_garbled(name: &str) -> bool {
         || pairs.any(|pair| {
             matches!(pair, ('Â'..='Å' | 'Ð' | 'Ñ', '\u{a1}'..='\u{bf}') | ('Ã', 'Ÿ' | '–' | 'œ' | '„' | '‰'))
         })
-}
-
-/// Whether a name shows that the wrong encoding was guessed: `MŸller` and `Ren‚e` come from files of the Macintosh and
-/// of DOS.
-fn is_misdecoded(name: &str) -> bool {
-    let is_symbol = |char: char| {
-        matches!(char, '\u{a1}'..='\u{2ff}' | '\u{2000}'..='\u{2fff}')
-            && !char.is_alphabetic()
-            && !"’´·–".contains(char)
-    };
-    let chars: Vec<_> = name.chars().collect();
-    let is_odd_capital = |at: usize| {
-        let follows_letter = chars[at - 1].is_alphabetic();
-        let beside = [chars.get(at - 1), chars.get(at + 1)];
-        let is_among_small = beside.into_iter().flatten().any(char::is_ascii_lowercase);
-        !chars[at].is_ascii() && chars[at].is_uppercase() && follows_letter && is_among_small
-    };
-    name.contains(is_symbol) || (1..chars.len()).any(is_odd_capital)
 }
 
 /// Whether a text is a remark, like `# Members`, `Board:` or `Exported 2026-01-02`.

@@ -45,7 +45,7 @@ pub struct RowFingerprint {
 }
 
 impl ListedPerson {
-    pub(super) fn read(row: &SheetRow, layout: &ListLayout<'_>, is_encoding_guessed: bool) -> Result<Self, RowFault> {
+    pub(super) fn read(row: &SheetRow, layout: &ListLayout<'_>) -> Result<Self, RowFault> {
         let (columns, used) = (&layout.columns, &layout.used);
         if used.iter().any(|it| row.cell(it.at).len() > CELL_BYTES_MAX) {
             return Err(RowFault::LongCell);
@@ -65,7 +65,7 @@ impl ListedPerson {
             check_is_aligned(row, layout, name)?;
         }
         let id = cell(Meaning::Id).map(id).transpose()?;
-        name::check(name, is_encoding_guessed)?;
+        name::check(name)?;
         let account = columns.iter().find(|it| it.kind == Some(HeadingKind::Account)).map(|it| row.cell(it.at));
         let account = account.filter(|cell| cell.contains(char::is_alphanumeric));
         let mut cells = String::new();

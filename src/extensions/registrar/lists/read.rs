@@ -37,7 +37,6 @@ pub struct Understood {
 /// Collects the people of a list, row by row.
 struct ListReader<'l> {
     layout: &'l ListLayout<'l>,
-    is_encoding_guessed: bool,
     people: Vec<ListedPerson>,
     refused: Vec<RefusedRow>,
     /// The number of rows below the headings that were not blank.
@@ -61,7 +60,7 @@ impl MemberList {
             return Err(error);
         }
         let layout = ListLayout::find(&file)?;
-        let mut reader = ListReader::new(&layout, file.origin());
+        let mut reader = ListReader::new(&layout);
         let mut rows = layout.sheet.rows();
         while let Some(row) = rows.next_row()? {
             check_width(row)?;
@@ -92,10 +91,9 @@ fn other_format(text: &str) -> Option<UnreadableList> {
 }
 
 impl<'l> ListReader<'l> {
-    fn new(layout: &'l ListLayout<'l>, origin: &FileOrigin) -> Self {
+    fn new(layout: &'l ListLayout<'l>) -> Self {
         Self {
             layout,
-            is_encoding_guessed: matches!(origin, FileOrigin::Text { is_guessed: true, .. }),
             people: Vec::new(),
             refused: Vec::new(),
             rows: 0,
@@ -146,7 +144,7 @@ impl<'l> ListReader<'l> {
             self.skipped.push(row.line());
             return Ok(None);
         }
-        let person = ListedPerson::read(row, self.layout, self.is_encoding_guessed)?;
+        let person = ListedPerson::read(row, self.layout)?;
         if person.mail.is_none() && self.is_apart(row) {
             return Err(RowFault::NotAPerson(quoted(&person.name)));
         }
@@ -213,7 +211,9 @@ impl<'l> ListReader<'l> {
         let namesakes = self.refuse_repeated();
         let mut notes = notes_on(origin);
         let accented = self.people.iter().find(|person| !person.name.is_ascii());
-        if let Some(ListedPerson { line, name, .. }) = accented.filter(|_| self.is_encoding_guessed) {
+        // Most bytes are valid in every older encoding, so only the user can see that the wrong one was named.
+        let is_older = matches!(origin, FileOrigin::Text { encoding } if !encoding.starts_with("UTF-"));
+        if let Some(ListedPerson { line, name, .. }) = accented.filter(|_| is_older) {
             notes.push(t!("registrar-check-line-name", line, name));
         }
         if self.layout.heading_rows.is_empty() {
@@ -293,8 +293,7 @@ impl<'l> ListReader<'l> {
 /// Says the same as [`FileOrigin::remarks`], in any language.
 fn notes_on(origin: &FileOrigin) -> Vec<Text> {
     match origin {
-        FileOrigin::Text { is_guessed: false, .. } => Vec::new(),
-        FileOrigin::Text { encoding, .. } => vec![t!("registrar-file-does-not", encoding)],
+        FileOrigin::Text { .. } => Vec::new(),
         FileOrigin::Workbook(sheet) => {
             let later = sheet.later_sheets.iter().map(|name| t!("registrar-sheet-name", name));
             let later = Text::series(later);
@@ -310,7 +309,7 @@ fn format_of(origin: &FileOrigin, separator: Option<char>) -> Text {
         FileOrigin::Workbook(sheet) => {
             return t!("registrar-format-workbook", name = quoted(&sheet.name));
         }
-        FileOrigin::Text { encoding, .. } => encoding,
+        FileOrigin::Text { encoding } => encoding,
     };
     match separator {
         None => t!("registrar-format-names", encoding),

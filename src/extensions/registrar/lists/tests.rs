@@ -198,7 +198,6 @@ fn a_doubtful_row_is_refused_with_its_line() {
         (b"Cy,c@x.org\nName,Email\nAnn,\nBen,\n", 1),
         (b"Name,Email\nAnn Lee,a@x.org\nBen,\nLee Ann,a@x.org\n", 4),
         (b"Ann\nBen\nAnn\n", 3),
-        (b"Ann\nBen\nM\x9fller\n", 3),
     ] {
         let expected = format!("Invite -, Invite -, refused {line}");
         assert_eq!(steps(&plan(text)), expected, "{}", text.escape_ascii());
@@ -219,7 +218,6 @@ fn the_plan_says_what_was_understood() {
                 {"heading": "Gewicht", "meaning": "weight"},
             ],
             "notes": [
-                "The file does not name its encoding, and was read as windows-1252. If names look wrong, save it as UTF-8.",
                 "Check that line 3 has the name \"Jürgen Müller\".",
                 "Titles and repeated headings were skipped: line 1.",
                 "The mail address is missing or not valid: line 4.",
@@ -232,7 +230,16 @@ fn the_plan_says_what_was_understood() {
         ],
         "refused": [{"line": 5, "reason": "the name is missing"}],
     });
-    assert_eq!(serde_json::to_value(plan(text)).unwrap(), expected);
+    let list = MemberList::read(text.into(), Some("windows-1252")).unwrap();
+    assert_eq!(serde_json::to_value(list.plan(&[], &RULES)).unwrap(), expected);
+}
+
+#[test]
+fn the_command_and_the_page_each_say_how_to_name_an_older_encoding() {
+    let error = MemberList::read(b"Name\nH\xe9l\xe8ne Roy\n".into(), None).unwrap_err();
+    assert!(error.to_string().contains("--encoding windows-1252"), "{error}");
+    let on_page = aegis_language::ToText::to_text(&error).to_string();
+    assert!(on_page.starts_with("line 2: ") && on_page.contains("choose its encoding"), "{on_page}");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::File;
-use std::io::{BufRead, BufReader};
+use std::io::BufReader;
 use std::path::Path;
 
 use aegis_crypto::Digest;
@@ -120,14 +120,14 @@ impl LaterState {
 
 impl NewerData {
     pub(in crate::restore) fn read(path: &Path, before: &dyn Archive) -> Result<Self> {
-        let open = || File::open(path).with_context(|| format!("cannot read {}", path.display()));
-        match SnapshotReader::new(open()?) {
+        let file = File::open(path).with_context(|| format!("cannot read {}", path.display()))?;
+        match SnapshotReader::new(file) {
             Ok(reader) => Self::of_snapshot(reader, before)
                 .with_context(|| format!("{} is not a complete snapshot", path.display())),
             Err(error) if let Some(advice) = crate::packing::how_to_unpack(path, &error) => {
                 Err(anyhow::Error::msg(advice))
             }
-            Err(BadSnapshot::Magic { .. } | BadSnapshot::Truncated { .. }) => Self::of_export(BufReader::new(open()?))
+            Err(BadSnapshot::Magic { .. } | BadSnapshot::Truncated { .. }) => Self::of_export(path)
                 .with_context(|| format!("{} is neither a snapshot nor an export of the audit log", path.display())),
             Err(error) => Err(error).with_context(|| format!("cannot read {}", path.display())),
         }
@@ -145,8 +145,8 @@ impl NewerData {
         Ok(Self::State(Box::new(state)))
     }
 
-    fn of_export(lines: impl BufRead) -> Result<Self> {
-        let entries = aegis_verify::read_audit_export(lines)?;
+    fn of_export(path: &Path) -> Result<Self> {
+        let entries = aegis_verify::read_audit_export(BufReader::new(aegis_files::text::open(path)?))?;
         ensure!(!entries.is_empty(), "the export of the audit log is empty");
         Ok(Self::Audit(entries))
     }

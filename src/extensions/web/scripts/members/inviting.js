@@ -61,8 +61,9 @@ async function requestOf(identity, form) {
   }
   const list = new Blob([await file.arrayBuffer()]);
   // The browser cannot read a file again once it was corrected, so it has to be chosen again.
-  form.reset();
-  return (confirm) => askRegistrar(identity, withLanguage(`/invitations/upload?confirm=${confirm}`), list, LIST_ANSWER_MS);
+  /** @type {HTMLInputElement} */ (form.elements.namedItem('list')).value = '';
+  const encoding = fields.get('encoding') ? `&encoding=${fields.get('encoding')}` : '';
+  return (confirm) => askRegistrar(identity, withLanguage(`/invitations/upload?confirm=${confirm}${encoding}`), list, LIST_ANSWER_MS);
 }
 
 /**
