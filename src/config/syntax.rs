@@ -81,9 +81,7 @@ fn misleading(char: char) -> Option<(&'static str, &'static str)> {
         _ if char.is_ascii() => return None,
         '\u{a0}' | '\u{2007}' | '\u{202f}' => ("a no-break space", PLAIN_SPACE),
         _ if char.is_whitespace() => ("a special space", PLAIN_SPACE),
-        '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' => {
-            ("an invisible character", "remove it")
-        }
+        _ if aegis_files::text::is_invisible(char) => ("an invisible character", "remove it"),
         _ if is_curly_quote(char) => ("a typographic quotation mark", "replace it with \""),
         '\u{2010}'..='\u{2015}' | '\u{2212}' => ("a typographic dash", "replace it with -"),
         '\u{ff01}'..='\u{ff5e}' => ("a full-width character", "replace it with the ASCII one"),

@@ -2,72 +2,39 @@
 
 use std::fmt;
 
+use comfy_table::{CellAlignment, Table, presets};
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::terminal::console::plain;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Align {
-    Left,
-    Right,
-}
-
 /// A table with headings. Each column is as wide as its widest cell.
-pub(crate) struct TextTable {
-    columns: Vec<(String, Align)>,
-    rows: Vec<Vec<String>>,
-}
+pub(crate) struct TextTable(Table);
 
 impl TextTable {
     /// Creates a table without rows. A `>` before a heading aligns its column to the right.
     pub(crate) fn new(headings: &[impl AsRef<str>]) -> Self {
-        let columns = headings
-            .iter()
-            .map(|heading| match heading.as_ref().strip_prefix('>') {
-                Some(heading) => (heading.to_owned(), Align::Right),
-                None => (heading.as_ref().to_owned(), Align::Left),
-            })
-            .collect();
-        Self { columns, rows: Vec::new() }
+        let (mut table, headings) = (Table::new(), headings.iter().map(AsRef::as_ref));
+        table.load_style(presets::NOTHING).set_header(headings.clone().map(|it| it.strip_prefix('>').unwrap_or(it)));
+        for (column, heading) in table.column_iter_mut().zip(headings) {
+            column.set_padding((0, 2));
+            if heading.starts_with('>') {
+                column.set_cell_alignment(CellAlignment::Right);
+            }
+        }
+        Self(table)
     }
 
     /// Adds a row with a cell for each column.
     pub(crate) fn row(&mut self, cells: &[&dyn fmt::Display]) {
-        assert_eq!(cells.len(), self.columns.len(), "a row has a cell for each column");
-        let row = cells.iter().map(|cell| plain(&cell.to_string())).collect();
-        self.rows.push(row);
-    }
-
-    fn widths(&self) -> Vec<usize> {
-        let cell_width = |row: &Vec<String>, column: usize| row.get(column).map_or(0, |cell| width(cell));
-        let widths = self.columns.iter().enumerate().map(|(column, (heading, _))| {
-            let cells = self.rows.iter().map(|row| cell_width(row, column));
-            cells.max().unwrap_or(0).max(width(heading))
-        });
-        widths.collect()
+        assert_eq!(cells.len(), self.0.column_iter().count(), "a row has a cell for each column");
+        self.0.add_row(cells.iter().map(|cell| plain(&cell.to_string())));
     }
 }
 
 impl fmt::Display for TextTable {
     /// Writes the headings and the rows, without a newline at the end.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let widths = self.widths();
-        let line = |cells: Vec<&str>| {
-            let cells = cells.into_iter().zip(&self.columns).zip(&widths);
-            let padded: Vec<String> = cells
-                .map(|((cell, (_, align)), column)| {
-                    let gap = " ".repeat(column.saturating_sub(width(cell)));
-                    match align {
-                        Align::Left => format!("{cell}{gap}"),
-                        Align::Right => format!("{gap}{cell}"),
-                    }
-                })
-                .collect();
-            padded.join("  ").trim_end().to_owned()
-        };
-        let headings = self.columns.iter().map(|(heading, _)| heading.as_str());
-        f.write_str(&line(headings.collect()))?;
-        self.rows.iter().try_for_each(|row| write!(f, "\n{}", line(row.iter().map(String::as_str).collect())))
+        f.write_str(&self.0.trim_fmt())
     }
 }
 

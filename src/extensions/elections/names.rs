@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use aegis_files::text::is_invisible;
 use aegis_ledger::OptionId;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
@@ -92,10 +93,6 @@ pub(super) fn key(text: &str) -> String {
     }
     let words: Vec<&str> = key.split_whitespace().collect();
     words.join(" ").trim_end_matches([',', ';', ' ']).to_owned()
-}
-
-const fn is_invisible(char: char) -> bool {
-    matches!(char, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 
 /// The remark about several spellings that count as the candidate `name`.

@@ -11,6 +11,7 @@ use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
 use aegis_language::{Text, t};
 use aegis_ledger::AgentId;
+use askama::filters::{Html, escape};
 use axum::extract::{Path, Query, State};
 use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -27,7 +28,7 @@ use crate::keys::devices::devices;
 use crate::keys::key_list;
 use crate::keys::waiting_keys::key_refused;
 use crate::languages::answer_in_language;
-use crate::login::pages::{CALLBACK_PATH, ErrorPage, RegistrarPage, escaped, link, log_in, paragraph};
+use crate::login::pages::{CALLBACK_PATH, ErrorPage, RegistrarPage, link, log_in, paragraph};
 use crate::login::{LoginError, Logins, presentable};
 use crate::mail::mail_routes::{mail_forms, mail_routes};
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
@@ -78,8 +79,8 @@ pub(crate) fn uploads(registrar: Arc<RegistrarServer>) -> Router {
 async fn front(State(registrar): State<Arc<RegistrarServer>>) -> RegistrarPage {
     let login = registrar.logins.iter().flat_map(|_| [paragraph(t!("registrar-take-part-log")), log_in()]);
     let invitation = t!("registrar-if-you-invitation");
-    let url = escaped(&registrar.public_url);
-    let command = format!("aegis join '{url}' --key me.pem --name 'Your name'");
+    let Ok(url) = escape(&registrar.public_url, Html);
+    let command = format!("aegis join '{}' --key me.pem --name 'Your name'", url.0);
     RegistrarPage::new(login.chain([paragraph(invitation)])).with_command(command)
 }
 

@@ -2,7 +2,7 @@
 //!
 //! `shownText` in `scripts/shown.js` replaces the same characters.
 
-use aegis_explain::action::is_invisible;
+use aegis_files::text::is_invisible;
 
 const REPLACEMENT: char = char::REPLACEMENT_CHARACTER;
 const EMOJI_STYLE: char = '\u{fe0f}';

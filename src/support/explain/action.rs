@@ -6,6 +6,7 @@
 use aegis_answers::plain;
 use aegis_crypto::Digest;
 use aegis_crypto::json::digits;
+use aegis_files::text::is_invisible;
 use aegis_language::{Text, t};
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
@@ -158,16 +159,6 @@ fn escaped(text: &str) -> String {
         }
     }
     shown + &"⟨space⟩".repeat(text.len() - before_spaces.len())
-}
-
-/// Unicode's property `Default_Ignorable_Code_Point`.
-#[rustfmt::skip]
-pub const fn is_invisible(char: char) -> bool {
-    matches!(char,
-        '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}' | '\u{180b}'..='\u{180f}'
-        | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{3164}'
-        | '\u{fe00}'..='\u{fe0f}' | '\u{feff}' | '\u{ffa0}' | '\u{fff0}'..='\u{fff8}' | '\u{1bca0}'..='\u{1bca3}'
-        | '\u{1d173}'..='\u{1d17a}' | '\u{e0000}'..='\u{e0fff}')
 }
 
 pub(crate) fn name_width<'n>(names: impl Iterator<Item = &'n String>) -> usize {

@@ -92,7 +92,7 @@ fn mount_advice() -> &'static str {
 
 /// Reads a secret, unless other users may read it too. White space and invisible characters around it are left out.
 pub fn read(path: &Path) -> Result<Zeroizing<String>, SecretError> {
-    let is_padding = |char: char| char.is_whitespace() || matches!(char, '\u{200b}'..='\u{200f}' | '\u{feff}');
+    let is_padding = |char: char| char.is_whitespace() || text::is_invisible(char);
     Ok(Zeroizing::new(read_lines(path)?.trim_matches(is_padding).to_owned()))
 }
 

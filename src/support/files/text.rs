@@ -6,6 +6,8 @@ use std::path::Path;
 
 pub use encoding_rs::Encoding;
 use encoding_rs::{Decoder, DecoderResult, UTF_8};
+use icu_properties::CodePointSetData;
+use icu_properties::props::DefaultIgnorableCodePoint;
 use zeroize::Zeroizing;
 
 /// The bytes of a file are not a text in its encoding.
@@ -82,6 +84,11 @@ pub fn open(path: &Path) -> io::Result<File> {
         source.consume(read);
         line += line_ends(&text);
     }
+}
+
+/// Whether a character has Unicode's property `Default_Ignorable_Code_Point`.
+pub fn is_invisible(char: char) -> bool {
+    !char.is_ascii() && CodePointSetData::new::<DefaultIgnorableCodePoint>().contains(char)
 }
 
 #[cfg(test)]

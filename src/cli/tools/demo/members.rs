@@ -1,7 +1,6 @@
 //! The members of the House as agents, and their keys.
 
 use std::fmt::Write as _;
-use std::fs;
 use std::path::Path;
 
 use aegis_client::{NewAgent, Signer};
@@ -55,14 +54,7 @@ fn write_keys(file: &Path, members: usize) -> Result<(), Failure> {
         let digits = Zeroizing::new(hex::encode(seed.as_slice()));
         writeln!(text, "{} {}", member_id(number), digits.as_str()).expect("writing to a string cannot fail");
     }
-    let partial = file.with_extension("partial");
-    let unwritten = |error| Failure::context(format!("cannot write {}", file.display()))(error);
-    if partial.exists() {
-        // An earlier run was stopped while it wrote this file, so the keys in it were never used.
-        fs::remove_file(&partial).map_err(unwritten)?;
-    }
-    secret::create(&partial, &text).map_err(Failure::failed)?;
-    fs::rename(&partial, file).map_err(unwritten)
+    secret::replace(file, &text).map_err(Failure::failed)
 }
 
 fn parse_keys(text: &str) -> Option<Vec<HouseVoter>> {
@@ -103,8 +95,6 @@ mod tests {
     fn keys_are_kept_for_the_next_run() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("members.keys");
-        // A run that was stopped while it wrote has left this file.
-        secret::create(&file.with_extension("partial"), "member-001 ").unwrap();
         let first = voters(&file, 435).unwrap();
         let second = voters(&file, 435).unwrap();
         assert_eq!(first.len(), 435);

@@ -19,22 +19,6 @@ const STYLE: &str = "body{font:1.1rem/1.5 system-ui,sans-serif;max-width:40rem;m
                      h1{line-height:1.2}button{font:inherit;padding:.6rem 1.2rem}pre{overflow-x:auto;direction:ltr}\
                      footer{margin-top:3rem}";
 
-/// Escapes a text for HTML.
-pub(crate) fn escaped(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for char in text.chars() {
-        match char {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\'' => escaped.push_str("&#39;"),
-            _ => escaped.push(char),
-        }
-    }
-    escaped
-}
-
 pub(crate) fn paragraph(text: Text) -> Text {
     text.within("p", &[])
 }
@@ -165,11 +149,6 @@ impl From<LoginError> for ErrorPage {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn text_from_users_is_escaped_in_pages() {
-        assert_eq!(escaped("Ann <b> & 'co'"), "Ann &lt;b&gt; &amp; &#39;co&#39;");
-    }
 
     #[test]
     fn an_error_is_shown_as_a_sentence_in_the_language_of_the_reader() {

@@ -153,7 +153,7 @@ mod tests {
                     None => it.to_owned(),
                 })
                 .collect::<String>();
-            seen.retain(|it| !it.is_whitespace() && !aegis_explain::action::is_invisible(it));
+            seen.retain(|it| !it.is_whitespace() && !aegis_files::text::is_invisible(it));
             assert_eq!(pages.insert(seen, action.clone()), None, "{action}");
         }
     }
