@@ -272,12 +272,11 @@ groups:
           runbook: "docs/monitoring.md#aegissnapshotoverdue"
 
       - alert: AegisBackupOverdue
-        # Without a backup, the time counts from the first start of a node. Older nodes do not report their start.
+        # Without a backup, the time counts from the first start of a node.
         expr: >-
           time() - (
             max by (job, cluster) (max_over_time(aegis_backup_last_success_timestamp_seconds[3d])) > 0
             or min by (job, cluster) (min_over_time(aegis_start_timestamp_seconds[3d]))
-            or max by (job, cluster) (aegis_backup_last_success_timestamp_seconds)
           ) > 172800
         for: 1h
         labels:
