@@ -1,6 +1,6 @@
 //! The space in which a client works, and the ids of its agents.
 
-use aegis_answers::spaces::{self, CallerSpace};
+use aegis_answers::spaces::CallerSpace;
 use aegis_ledger::{AgentId, DEFAULT_SPACE, Principal, SpaceId};
 use uuid::Uuid;
 
@@ -33,13 +33,9 @@ pub async fn of_agent(client: &Client, agent: &AgentId) -> Result<Option<SpaceId
     Ok(Some(id).filter(|_| is_there))
 }
 
-/// Returns the space of the token's owner as a node reports it, or `None` if the node is too old to tell.
+/// Like [`Client::caller`]. It never returns `None`.
 pub async fn of_caller(client: &Client) -> Result<Option<CallerSpace>, ClientError> {
-    match client.in_all_spaces().read(&spaces::OF_CALLER.target()).await {
-        Ok(answer) => Ok(Some(answer.value)),
-        Err(error) if error.refusal() == Some("not_found") => Ok(None),
-        Err(error) => Err(error),
-    }
+    client.caller().await.map(Some)
 }
 
 /// Makes the id of a new agent in the client's space. It begins with the space's id; the rest is random if no id is

@@ -97,7 +97,7 @@ impl Author {
         self.complete(context, client).await?;
         Ok(match &self.agent {
             Some(agent) => Some(agent.clone()),
-            None => home::of_caller(client).await?.and_then(|it| it.agent_id),
+            None => client.caller().await?.agent_id,
         })
     }
 

@@ -27,15 +27,7 @@ impl ChangedSpace<'_> {
         let all = client.in_all_spaces();
         let id = match self {
             Self::Own(Some(agent)) | Self::Of(agent) => home::of_agent(&all, agent).await?,
-            Self::Own(None) => match home::of_caller(client).await? {
-                Some(caller) => caller.space,
-                None => {
-                    context
-                        .console
-                        .warn("this node is too old to tell whether the command applies to the space that you name");
-                    return Ok(());
-                }
-            },
+            Self::Own(None) => client.caller().await?.space,
             Self::Default | Self::Cluster => None,
         };
         let space = match id {

@@ -132,10 +132,10 @@ async fn report(
     let (created_by, digest) = present.creation(client, source, name).await?;
     let (cluster, space) = (source.cluster_id(client).await?, present.space.as_ref());
     let own_space = match client.space() {
-        Some(_) => Some(home::current(client).await?),
-        None => home::of_caller(client).await?.map(|caller| caller.space),
+        Some(_) => home::current(client).await?,
+        None => client.caller().await?.space,
     };
-    if own_space.as_ref().is_some_and(|own| own.as_ref() != space) {
+    if own_space.as_ref() != space {
         return Err(forged(format_args!("{created_by} has created a signer {name} in another space than yours")));
     }
     let place = space.map_or_else(String::new, |space| format!(" in the space {space}"));

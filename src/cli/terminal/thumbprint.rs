@@ -32,8 +32,8 @@ mod tests {
         for words in [
             &["registrar", "approve", kid, "--registrar-key", "r.pem"][..],
             &["registrar", "refuse", kid],
-            &["agent", "end-key", "ann", kid],
-            &["act", "refuse-key", "ann", kid],
+            &["agent", "revoke-key", "ann", kid],
+            &["agent", "refuse-key", "ann", kid],
         ] {
             let words = std::iter::once(&"aegis").chain(words);
             let words = words.map(OsString::from).collect();

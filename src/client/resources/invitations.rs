@@ -7,7 +7,7 @@ use crate::error::ClientError;
 use crate::nodes::Client;
 
 impl Client {
-    /// Reads an agent's invitations. Returns `None` if none was recorded, or if the node is too old to record any.
+    /// Reads an agent's invitations. Returns `None` if none was recorded.
     pub async fn invitations_of(&self, id: &AgentId) -> Result<Option<AgentInvitations>, ClientError> {
         match self.read(&invitations::READ.of(id)).await {
             Ok(answer) => Ok(Some(answer.value)),
@@ -16,12 +16,8 @@ impl Client {
         }
     }
 
-    /// Lists the invitations that the client may read. A node that is too old to record any has none.
+    /// Lists the invitations that the client may read.
     pub async fn invitations(&self) -> Result<Vec<AgentInvitations>, ClientError> {
-        let list = invitations::LIST.target().largest_pages();
-        match self.read_all(&list).await {
-            Err(error) if error.refusal() == Some("not_found") => Ok(Vec::new()),
-            read => read,
-        }
+        self.read_all(&invitations::LIST.target().largest_pages()).await
     }
 }

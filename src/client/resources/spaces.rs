@@ -1,7 +1,7 @@
 //! Reads spaces.
 
 use aegis_answers::looks::{self, Looks};
-use aegis_answers::spaces::{self, Space};
+use aegis_answers::spaces::{self, CallerSpace, Space};
 use aegis_ledger::{DEFAULT_SPACE, Name};
 
 use crate::answer::Answer;
@@ -12,6 +12,11 @@ impl Client {
     /// Reads a space.
     pub async fn space_named(&self, name: &Name) -> Result<Answer<Space>, ClientError> {
         self.read(&spaces::READ.of(name)).await
+    }
+
+    /// Reads the owner of the token, and the owner's space.
+    pub async fn caller(&self) -> Result<CallerSpace, ClientError> {
+        Ok(self.in_all_spaces().read(&spaces::OF_CALLER.target()).await?.value)
     }
 
     /// Reads the look of a space, and that of the cluster.

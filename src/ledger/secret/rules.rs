@@ -19,7 +19,7 @@ input! {
     /// Allow secret votes, whose proofs are not yet reviewed
     ///
     /// No vote becomes secret unless its author asks for that. This is refused if a decision has set the parameter
-    /// `experiments.secret_ballots` to false, and below level 7 once the cluster has proposals.
+    /// `experiments.secret_ballots` to false.
     AllowSecretVotes {}
 }
 

@@ -89,7 +89,7 @@ impl NodeLie {
             Self::Names(id) if (method, path) == ("POST", "/proposals") => {
                 with(&text, "proposal_id", id.as_str().into())
             }
-            // Older nodes do not say which document an approval is about.
+            // It does not say which document an approval is about.
             Self::Names(_) if is_approval => with(&text, "digest", Value::Null),
             Self::DropsRule if path.starts_with("/approval-rules/") => {
                 let request = json!({"electorate": ["b"], "quorum": "1/1", "metadata": {}});

@@ -162,7 +162,7 @@ impl ClusterRestore<'_> {
 
     fn take_settings(&self, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
         let backup = &self.sources.backup;
-        // Older command lines, whose source is a bare snapshot, get only a warning.
+        // A bare snapshot, which early releases saved without settings, gets only a warning.
         let may_start_open =
             self.args.own.through.is_some() && !nodes.is_empty() && self.sources.old.settings.deciding().is_empty();
         if may_start_open && backup.summary.backup.is_some() {

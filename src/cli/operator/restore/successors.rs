@@ -60,7 +60,7 @@ impl Successors {
             return Self::at_old_addresses(old, facts);
         }
         let count = |job| old.iter().filter(|(own, _)| *own == job).count() as u64;
-        // Earlier versions made witnesses of all nodes without a vote, so --witnesses has always limited them all.
+        // --witnesses limits all nodes without a vote.
         let unless_limited = |job| args.witnesses.map_or(count(job), |_| 0);
         let counts = [
             (NodeJob::Voter, args.nodes.unwrap_or(count(NodeJob::Voter))),

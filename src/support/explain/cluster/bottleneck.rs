@@ -6,7 +6,7 @@ use aegis_answers::node::NodeReading;
 const BUSY: f64 = 0.75;
 
 /// Compares readings of all nodes from before and after a measurement, and names the busiest part. Returns a sentence
-/// without a full stop, or `None` if the nodes are too old to report their load.
+/// without a full stop, or `None` if no node has reported its load.
 pub fn bottleneck(before: &[NodeReading], after: &[NodeReading], elapsed_s: f64) -> Option<String> {
     let mut parts = Vec::new();
     for after in after {
@@ -62,7 +62,7 @@ mod tests {
         assert_eq!(told(139.0, 6.0), "the processors of node-2's machine limited the rate: busy for 98 % of the time");
         assert_eq!(told(110.0, 14.0), "the disk of node-2 limited the rate: busy for 90 % of the time");
         assert!(told(110.0, 8.0).starts_with("no node was busy"));
-        let old = [node("node-1", "")];
-        assert_eq!(bottleneck(&old, &old, 10.0), None);
+        let silent = [node("node-1", "")];
+        assert_eq!(bottleneck(&silent, &silent, 10.0), None);
     }
 }

@@ -154,7 +154,7 @@ pub(super) async fn page(
         options: options(&draft.options, &document["content"]["alternatives"]),
         budget: draft.budget.map(written_sum),
         currency: document["content"]["currency"].as_str().map(str::to_owned),
-        settings: settings.list(&names, shell.space(), usual_rule(policy, &counting, opening.level)),
+        settings: settings.list(&names, shell.space(), usual_rule(policy, &counting)),
         warning: is_secret.then(secret_warning),
         never_opens: too_long.then(|| t!("check-never-opens", duration = duration(policy.voting_period_min_s))),
         tier: tier.map(|tier| tier_text(&tier, None)),
@@ -184,9 +184,9 @@ fn read_in_tier(text: String, tier: Option<&RequiredTier>) -> Result<(String, Do
 }
 
 /// Says how a policy decides a vote that has no method of its own.
-fn usual_rule(policy: &Policy, counting: &CountingSettings, level: Level) -> Text {
+fn usual_rule(policy: &Policy, counting: &CountingSettings) -> Text {
     let threshold = counting.threshold.unwrap_or(policy.threshold);
-    let present = counting.later.majority.map(|_| level.present_rule());
+    let present = counting.later.majority.map(|_| Level::LATEST.present_rule());
     passes_if(policy.requirement(policy.method, threshold, present))
 }
 

@@ -25,7 +25,7 @@ pub(super) fn people_in(typed: &str) -> Option<u64> {
 pub(super) struct Electors(u64);
 
 impl Electors {
-    /// Returns `None` if the node is too old to count them.
+    /// Returns `None` if the reader may not list them.
     pub(super) async fn count(api: &dyn Api, shell: &Shell, fields: &ProposalFields) -> Result<Option<Self>, ApiError> {
         let mut named = fields.all("who");
         if !named.is_empty() {

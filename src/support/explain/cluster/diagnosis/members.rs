@@ -218,8 +218,7 @@ fn not_ready(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> 
     let finding = Finding::new(
         "node_not_ready",
         "it has not applied entries that are committed, so it answers only stale reads",
-        "if it does not catch up, check its disk, its clock and its log; if the leader runs an older version, let \
-         another node lead",
+        "if it does not catch up, check its disk, its clock and its log",
     );
     Some(finding.since(since).provisional(true))
 }
