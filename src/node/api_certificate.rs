@@ -5,7 +5,6 @@
 //! this node connects to other nodes (`peers.certificate`). The files of the certificate and its key are read again
 //! when they change, since programs that renew certificates (ACME) replace them.
 
-use std::fs;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -14,7 +13,7 @@ use std::time::{Duration, SystemTime};
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
 use aegis_config::Config;
-use aegis_files::secret;
+use aegis_files::{secret, text};
 use aegis_http::Security;
 use aegis_locks::RwLock;
 use anyhow::{Context, Result, ensure};
@@ -225,8 +224,8 @@ pub fn check_pair(certificate: &Path, key: &Path) -> Result<()> {
 
 fn read(certificate: &Path, key: &Path, provider: &CryptoProvider) -> Result<Arc<CertifiedKey>> {
     let unreadable = || format!("cannot read {}", certificate.display());
-    let pem = fs::read(certificate).with_context(unreadable)?;
-    let chain = CertificateDer::pem_slice_iter(&pem).collect::<Result<Vec<_>, _>>();
+    let pem = text::read(certificate).with_context(unreadable)?;
+    let chain = CertificateDer::pem_slice_iter(pem.as_bytes()).collect::<Result<Vec<_>, _>>();
     let chain = chain.with_context(unreadable)?;
     ensure!(!chain.is_empty(), "{} has no certificate", certificate.display());
     let pem = secret::read_certificate_key(key)?;

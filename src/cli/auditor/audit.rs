@@ -212,7 +212,9 @@ fn verify_file(path: &Path, published: Option<Digest>) -> Result<VerifiedAuditLo
         if file.read_until(b'\n', &mut line).map_err(unreadable)? == 0 {
             return Ok(verifier.verified());
         }
-        verifier.push_line(&line).map_err(negative)?;
+        if !line.trim_ascii().is_empty() {
+            verifier.push_line(&line).map_err(negative)?;
+        }
     }
 }
 

@@ -53,6 +53,7 @@ pub use reading::{FileReading, TableReading};
 
 /// The longest file that is read, in bytes.
 const FILE_BYTES_MAX: usize = 256 << 20;
+const MARKDOWN: ForeignFile = ForeignFile { what: "Markdown", way_out: "remove the lines with ```" };
 const JSON: ForeignFile = ForeignFile {
     what: "JSON, for which there is no common election format",
     way_out: "export it as CSV, .blt or ABIF",
@@ -203,6 +204,8 @@ impl ElectionFormat {
             Err(FileFault::Headless.at(at))
         } else if first.starts_with('<') {
             Err(FileFault::foreign(ForeignFile::MARKUP).at(at))
+        } else if first.starts_with("```") {
+            Err(FileFault::foreign(MARKDOWN).at(at))
         } else if abif::is_line(first) {
             Ok(Self::Abif)
         } else if first.starts_with(['{', '[']) {

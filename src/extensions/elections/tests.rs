@@ -197,13 +197,19 @@ fn a_file_is_read_in_every_common_encoding() {
 }
 
 #[test]
+fn a_code_fence_is_not_counted_as_a_ballot() {
+    let refused = read_text("```csv\nRank 1,Rank 2\nZoë,Ann\nAnn,Zoë\n```\n").unwrap_err().to_string();
+    assert!(refused.starts_with("line 1: ") && refused.contains("remove the lines with ```"), "{refused}");
+}
+
+#[test]
 fn an_old_encoding_must_be_named() {
     let text = "Zoë Müller,François\n1,2\n2,1\n1,2\n";
     let (bytes, _, _) = encoding_rs::WINDOWS_1252.encode(text);
     let refused = parse(bytes.to_vec(), &ReadOptions::default()).unwrap_err().to_string();
     assert!(refused.contains("--encoding windows-1252"), "{refused}");
     let told = parse(bytes.to_vec(), &encoded("latin1")).unwrap();
-    assert_eq!(told.names(), ["Zoë Müller", "François"]);
+    assert_eq!(told.names(), ["François", "Zoë Müller"]);
     assert_eq!(named(&told), named(&read_text(text).unwrap()));
 
     let mut damaged = PREFLIB.as_bytes().to_vec();

@@ -253,12 +253,13 @@ fn a_list_invites_everybody_once() {
     };
     let list = b"Our house\nVorname;Name;Gewicht\nJ\xfcrgen;M\xfcller;3\nAnn;Lee;1\n";
     save(&[&list[..], b";;2\n"].concat());
-    place.refused(&invite, "line 5: the name is missing");
-    place.ok(&with(&["--skip-refused", "--dry-run"]));
+    place.refused(&invite, "--encoding windows-1252");
+    place.refused(&with(&["--encoding", "windows-1252"]), "line 5: the name is missing");
+    place.ok(&with(&["--encoding", "windows-1252", "--skip-refused", "--dry-run"]));
     assert_eq!(place.ok(&["-o", "json", "registrar", "invited"]), "[]");
 
     save(list);
-    let table = place.ok(&invite);
+    let table = place.ok(&with(&["--encoding", "windows-1252"]));
     let start = "name,id,link,Vorname,Last name,Gewicht\nJürgen Müller,";
     assert!(table.starts_with(start), "{table}");
     let first = rows(&table);
@@ -266,7 +267,7 @@ fn a_list_invites_everybody_once() {
     let agent = place.ok(&["-o", "json", "agent", "show", &id]);
     assert!(agent.contains(r#""weight":3"#), "{agent}");
 
-    assert_eq!(place.ok(&with(&["--out", "links.csv"])), "");
+    assert_eq!(place.ok(&with(&["--encoding", "windows-1252", "--out", "links.csv"])), "");
     let links = place.folder.path().join("links.csv");
     assert!(fs::read_to_string(&links).unwrap().starts_with("\u{feff}name,id,link,"));
     let table = secret::read(&links).unwrap();

@@ -410,10 +410,6 @@ impl VerifyFolder {
 
 /// Verifies a bundle against the genesis document.
 fn verify(bundle: &str) -> (Exit, String, String) {
-    verify_bytes(bundle.as_bytes())
-}
-
-fn verify_bytes(bundle: &[u8]) -> (Exit, String, String) {
     let folder = VerifyFolder::new(&genesis(4));
     let (file, genesis) = (folder.put("bundle", bundle), folder.path("genesis.json"));
     aegis(&["verify", "--bundle", &file, "--genesis", &genesis])

@@ -5,7 +5,7 @@ use std::fs;
 use crate::terminal::failure::Exit;
 use crate::tests::aegis;
 
-const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/released/bd287e7");
+const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/released/cc88a75");
 /// Each command with the file that it verifies.
 const PROOFS: [(&str, &str); 5] = [
     ("verify FILE --genesis GENESIS", "approved.certificate"),
@@ -37,7 +37,7 @@ fn wide(text: String) -> Vec<u8> {
 }
 
 #[test]
-fn a_proof_with_a_byte_order_mark_is_valid() {
+fn a_proof_with_a_byte_order_mark_or_blank_lines_is_valid() {
     let marked: Saving = |text| format!("\u{feff}{text}").into();
     let redirected: Saving = |text| wide(format!("\u{feff}{}\r\n", text.trim_end().replace('\n', "\r\n")));
     for proof in PROOFS {
@@ -46,6 +46,7 @@ fn a_proof_with_a_byte_order_mark_is_valid() {
         for save in [marked, redirected] {
             assert_eq!(verify(proof, save, save), original, "{proof:?}");
         }
+        assert_eq!(verify(proof, |text| format!("{text}\n\r\n").into(), String::into_bytes), original, "{proof:?}");
     }
 }
 

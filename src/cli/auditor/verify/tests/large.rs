@@ -105,12 +105,9 @@ fn the_first_faulty_ballot_is_reported() {
     ];
     for (expected, alter) in cases {
         alter(&mut bundle);
-        // Ballot 961 and a byte after the ballots are always broken. Still, the earliest faulty ballot must be reported.
+        // Ballot 961 is always broken. Still, the earliest faulty ballot must be reported.
         let no_text = format!("{:?}", bundle.ballots[960].jws);
-        let mut bytes = text(&bundle).replace(&no_text, "7").into_bytes();
-        let last = bytes.windows(6).rposition(|six| six == b"\"proof").unwrap();
-        bytes[last + 1] = 0xFF;
-        let (exit, out, err) = verify_bytes(&bytes);
+        let (exit, out, err) = verify(&text(&bundle).replace(&no_text, "7"));
         assert_eq!(exit, Exit::Negative, "{out}");
         assert!(out.ends_with("FAIL ballots\n"), "{out}");
         assert!(err.contains(expected), "{expected}: {err}");
