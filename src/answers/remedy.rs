@@ -107,6 +107,7 @@ impl RemedyCommand<'_> {
             // The files of earlier foundings must be kept.
             Self::Found { epoch } => format!("aegis committee found --out founding-{epoch}.json"),
             Self::ListHalted => "aegis proposal list --status halted".to_owned(),
+            Self::RaiseLevel { without: [] } => "aegis cluster level raise".to_owned(),
             Self::RaiseLevel { without } => {
                 let without: Vec<_> = without.iter().map(u64::to_string).collect();
                 format!("aegis cluster level raise --without {}", without.join(","))

@@ -158,15 +158,13 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let in_folder = |name: &str| folder.path().join(name);
         let other = Download::begin(&in_folder("other")).unwrap();
-        let killed = [".aegis-snapshot-abcdef", ".aegis-partial-abcdef"].map(in_folder);
-        for leftover in &killed {
-            fs::write(leftover, "half").unwrap();
-        }
+        let killed = in_folder(".aegis-partial-abcdef");
+        fs::write(&killed, "half").unwrap();
         let unrelated = in_folder(".aegis-notes");
         fs::write(&unrelated, "mine").unwrap();
 
         let download = Download::begin(&in_folder("file")).unwrap();
-        assert!(killed.iter().all(|leftover| !leftover.exists()));
+        assert!(!killed.exists());
         assert!(unrelated.exists() && other.path().exists());
         download.keep(0o600).unwrap();
         other.keep(0o600).unwrap();

@@ -297,8 +297,6 @@ fn no_entry(entry: u64, size: u64) -> Problem {
         Some(last) => {
             format!("`entry` is {entry}, but in a log of {size} entries it must be from 0 to {last}")
         }
-        None => "a log with 0 entries has nothing to prove; give a larger `size`, or try \
-                 again once there are audit entries"
-            .to_owned(),
+        None => "a log with 0 entries has nothing to prove; give a larger `size`".to_owned(),
     })
 }

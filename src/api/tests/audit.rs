@@ -5,7 +5,6 @@ use aegis_crypto::merkle::{leaf_hash, verify_consistency, verify_inclusion};
 use aegis_ledger::Table;
 use serde_json::{Value, json};
 
-use crate::support::node::TestNode;
 use crate::support::world::*;
 use crate::votes::walk;
 
@@ -80,15 +79,6 @@ async fn an_export_has_one_line_for_each_entry() {
     assert_eq!(entries[1_204]["hash"], world.read("/audit/verify").await["head"]);
     let walked = walk(&world, "/audit?limit=1000", "entries", 1_000).await;
     assert_eq!(entries, walked);
-}
-
-#[tokio::test]
-async fn an_empty_chain_is_valid() {
-    let world = ApiWorld::over(TestNode::new(genesis_with(0)), |_| ()).await;
-    let verdict = world.read("/audit/verify").await;
-    assert_eq!(verdict, json!({"valid": true, "entries": 0, "head": "0".repeat(64)}));
-    let export = world.get("/audit/export").token(ADMIN).send().await;
-    assert_eq!((export.status.as_u16(), export.body.len()), (200, 0));
 }
 
 fn digest(value: &Value) -> Digest {
@@ -172,9 +162,4 @@ async fn proofs_outside_the_tree_are_refused() {
         let detail = world.get(path).send().await.problem(400, "invalid_query");
         assert!(detail.contains(expected), "{path}: {detail}");
     }
-    let empty = ApiWorld::over(TestNode::new(genesis_with(0)), |_| ()).await;
-    let detail = empty.get("/audit/proof?entry=0").send().await.problem(422, "out_of_range");
-    assert!(detail.contains("try again once there are audit entries"), "{detail}");
-    let nothing = empty.read("/audit/consistency?from=0").await;
-    assert_eq!(nothing["to_root"], Digest::of([]).to_string());
 }

@@ -540,7 +540,7 @@ async fn the_refusal_of_a_signed_proposal_names_what_keeps_its_threshold() {
     let world = ApiWorld::with_agents(3).await;
     for (fields, needs) in [
         (json!({"consensus_threshold": 0.9}), json!({"max_rounds": 3})),
-        (json!({"category": "critical"}), json!({"consensus_threshold": "0.8", "max_rounds": 3})),
+        (json!({"category": "critical"}), json!({"consensus_threshold": "0.9", "max_rounds": 3})),
     ] {
         let (mut body, jti) = (document(fields.clone()), fields.to_string().len().to_string());
         body["method"] = json!("confidence_weighted");

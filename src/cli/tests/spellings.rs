@@ -60,7 +60,10 @@ fn every_released_command_has_its_options_and_their_values() {
             gone.extend((!is_kept).then(|| format!("{name} {option}")));
         }
     }
-    assert_eq!(gone, [""; 0]);
+    // These had no effect, and the changelog lists them.
+    let signers = ["administrator-key", "agent", "key", "registrar-key"];
+    let of_lists = ["delegation list", "erasure list", "policy tiers"].map(|list| signers.map(|it| format!("{list} --{it} VALUE")));
+    assert_eq!(gone, [of_lists.as_flattened(), &["vote --again".to_owned()]].concat());
 }
 
 #[test]

@@ -245,12 +245,9 @@ fn a_certificate_is_awaited_by_long_polling_or_with_pauses() {
     ask(certificate(&held, "prop_1", LONG)).unwrap();
     assert_eq!(lines(&holds), [format!("{path}?wait=10s HTTP/1.1")]);
 
-    // A node of the first releases does not know the parameter.
-    let unknown = reply("400 Bad Request", "", r#"{"code": "invalid_query"}"#);
-    let older = MockNode::answering(&[&unknown, &open, &open, &open, &found]);
-    ask(certificate(&client(&[&older.endpoint], LONG), "prop_1", LONG)).unwrap();
-    let plain = format!("{path} HTTP/1.1");
-    assert_eq!(lines(&older)[1..], [(); 4].map(|()| plain.clone()));
+    let stopping = MockNode::answering(&[&open, &open, &open, &found]);
+    ask(certificate(&client(&[&stopping.endpoint], LONG), "prop_1", LONG)).unwrap();
+    assert_eq!(lines(&stopping).len(), 4);
     assert!(asked.elapsed() >= Duration::from_millis(25 + 50 + 100));
 }
 

@@ -43,6 +43,7 @@ fn every_changed_key_is_taken_over_or_named() {
         let changed = match (&*key, &default) {
             _ if scope(&key) == Some(Scope::Identity) => continue,
             ("storage.encryption", _) => json!("declared"),
+            ("cluster.level_max", _) => json!(9),
             ("log.level", _) => json!("warn"),
             ("log.format", _) => json!("json"),
             ("api.public_url", _) => json!("https://aegis.example.org"),

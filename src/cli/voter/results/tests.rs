@@ -14,6 +14,7 @@ fn results(changes: &Value) -> ProposalResults {
             "weighted_results": {"for": 0.25, "against": 0, "abstain": 0.75},
             "status": "approved", "excluded": 0, "delegated": 0, "flagged": 0, "needs_recalibration": false},
         "participation": 0.4, "threshold": 0.5, "method": "simple_majority",
+        "requirement": {"comparison": "more_than", "share": "0.5", "of": "for_and_against"},
         "electorate_size": 10, "certified": true,
     });
     samples::changed(body, changes)
@@ -60,18 +61,19 @@ fn a_result_shows_outcome_bars_quorum_and_threshold() {
 fn the_approval_threshold_is_explained() {
     for (changes, expected) in [
         (
-            json!({"threshold": 0.666_666_666, "results": {"breakdown": {"for": 2, "against": 1, "abstain": 1},
+            json!({"threshold": 0.666_666_666, "requirement": {"comparison": "at_least", "share": "2/3"},
+                "results": {"breakdown": {"for": 2, "against": 1, "abstain": 1},
                 "weighted_results": {"for": 0.5, "against": 0.25, "abstain": 0.25}}}),
             "2 of 3 voted for it (abstentions left out); at least two thirds are needed",
         ),
-        (json!({"abstain_in_threshold": true, "threshold": 0.67}), "1 of 4 voted for it; at least 67.0 % is needed"),
+        (json!({"threshold": 0.67, "requirement": {"comparison": "at_least", "share": "0.67", "of": "votes"}}), "1 of 4 voted for it; at least 67.0 % is needed"),
         (
             json!({"results": {"breakdown": {"for": 1, "against": 1, "abstain": 0},
                 "weighted_results": {"for": 0.75, "against": 0.25, "abstain": 0}}}),
             "the votes for it have 75.0 % of the voting power (abstentions left out); more than half is needed",
         ),
         (json!({"results": {"breakdown": {"for": 0}}}), "nobody voted for or against; more than half is needed"),
-        (json!({"method": "unanimous"}), "everybody who may vote must vote for it"),
+        (json!({"method": "unanimous", "requirement": {"of": "electors"}}), "everybody who may vote must vote for it"),
         (json!({"method": "k_of_n", "results": {"quorum_required": 2}}), "1 approved; approvals needed: 2"),
     ] {
         assert_eq!(support(&results(&changes)).unwrap(), expected);
