@@ -412,8 +412,8 @@ export class BaseClient {
    * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
    *
    * With the method `confidence_weighted`, the node may ask for a `consensus_threshold` and `max_rounds` that keep the
-   * threshold in every round. If the amount is in a tier, it may ask for a `category` and the setting `absent`. This adds
-   * them, unless the document has them or `exact` is set.
+   * threshold in every round. This adds them, unless the document has them. If the amount is in a tier, this adds the
+   * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
    * @param {Members} document
    * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
    * @returns {Promise<string>}
@@ -429,9 +429,10 @@ export class BaseClient {
     const written = secret || chosen.length ? { ...metadata, aegis } : metadata;
     const asked = written ? { ...document, metadata: written } : document;
     const zoned = typeof metadata?.aegis?.time_zone === 'string' ? withZoneOffsets(asked) : asked;
-    return exact
-      ? this._propose('/proposals', await this._written(zoned), name)
-      : (await this._proposeInTier('/proposals', zoned, name)).id;
+    const proposed = exact
+      ? this.#proposeCompleted('/proposals', await this._written(zoned), name, true)
+      : this._proposeInTier('/proposals', zoned, name);
+    return (await proposed).id;
   }
 
   /**

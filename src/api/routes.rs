@@ -169,7 +169,7 @@ routes! {
         audit::export;
         audit::proof;
         audit::consistency;
-        committee::read;
+        committee::read.at_every_level();
         committee::evidence;
         committee::draft;
         committee::found;

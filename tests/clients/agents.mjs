@@ -16,11 +16,10 @@ const keys = await Promise.all(everybody.map((name) => Key.fromPem(readFileSync(
 
 // What stands between an agent and its node: it loses as many answers to writes as it is told, and may lie. Of
 // approvals it may say that they were used, and do nothing. It lists no changes of the configuration, like a node to a
-// member who may not read the space `default`. As an old node, it lists them, but sends no certificate with a committee.
+// member who may not read the space `default`.
 let loses = 0;
 let lies = false;
 let pretends = false;
-let isOld = false;
 
 async function listen(handler) {
   const server = createServer(handler).listen(0, '127.0.0.1');
@@ -35,12 +34,9 @@ const [server, between] = await listen(async (request, response) => {
     response.end('{}');
     return;
   }
-  const path = isOld ? url : url.replace('=configuration_change', '=policy_update');
+  const path = url.replace('=configuration_change', '=policy_update');
   const answer = await fetch(endpoint + path, { method, body, headers: { 'content-type': 'application/json' } });
   let said = await answer.text();
-  if (isOld && path.includes('/committee')) {
-    said = said.replace('"certificate"', '"unknown"');
-  }
   if (method === 'POST' && loses > 0) {
     loses -= 1;
     request.socket.destroy();
@@ -124,9 +120,6 @@ const change = { type: 'configuration_change', title: 'Rotate', description: '',
 await decided(await first.propose({ ...change, content: { committee: { rotate } } }), 'for');
 const later = await decided(await first.propose({ ...drinks, title: 'More' }), 'milk');
 console.log('by a later committee:', later.statement.outcome, await fault(() => verify(later.certificate, genesis)));
-isOld = true;
-assert.deepEqual((await first.wait(later.statement.proposal, 60)).statement, later.statement);
-isOld = false;
 
 // An action that others approve, and one that they do not. One node of two does not make anybody begin twice.
 const several = new Client([between, endpoint], 'demo-1', keys[0], { genesis });

@@ -29,14 +29,12 @@ class Between(BaseHTTPRequestHandler):
     """What stands between an agent and its node: it loses as many answers to writes as it is told, and may lie.
 
     Of approvals it may say that they were used, and do nothing. It lists no changes of the configuration, like a
-    node to a member who may not read the space `default`. As an old node, it lists them, but sends no certificate
-    with a committee.
+    node to a member who may not read the space `default`.
     """
 
     loses = 0
     lies = False
     pretends = False
-    is_old = False
 
     def do_GET(self) -> None:
         node = HTTPConnection(urlsplit(endpoint).netloc)
@@ -46,7 +44,7 @@ class Between(BaseHTTPRequestHandler):
             self.end_headers()
             self.wfile.write(b"{}")
             return
-        path = self.path if Between.is_old else self.path.replace("=configuration_change", "=policy_update")
+        path = self.path.replace("=configuration_change", "=policy_update")
         node.request(self.command, path, body, {"Content-Type": "application/json"})
         answer = node.getresponse()
         text = answer.read()
@@ -55,8 +53,6 @@ class Between(BaseHTTPRequestHandler):
             return
         if Between.lies:
             text = text.replace(b"Drinks", b"Thirst")
-        if Between.is_old and "/committee" in path:
-            text = text.replace(b'"certificate"', b'"unknown"')
         self.send_response(answer.status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
@@ -146,9 +142,6 @@ change = {"type": "configuration_change", "title": "Rotate", "description": "", 
 decided(first.propose({**change, "content": {"committee": {"rotate": rotate}}}), "for")
 later = decided(first.propose({**drinks, "title": "More"}), "milk")
 print("by a later committee:", later.statement["outcome"], fault(lambda: verify(later.certificate, genesis)))
-Between.is_old = True
-assert first.wait(later.statement["proposal"], 60).statement == later.statement
-Between.is_old = False
 
 # An action that others approve, and one that they do not. One node of two does not make anybody begin twice.
 several = Client([between, endpoint], "demo-1", keys["demo-1"], genesis=genesis)

@@ -588,23 +588,13 @@ class Client:
         """Submits a document. If the cluster says that its tier needs more, adds that and submits it again."""
         text = self._written(document)
         try:
-            return self._propose_completed(path, text, name, finds)
+            return submit_completed(text, lambda it: self._propose(path, it, name, finds))
         except Refused as refused:
             raised = _with_tier(document, refused.problem.get("tier", {}).get("needs", {}))
             if raised == document:
                 raise
         text = self._written(raised)
-        return self._propose_completed(path, text, name and sha256(f"{name}/tier"), finds)
-
-    def _propose_completed(self, path: str, text: str, name: str, finds: bool) -> Asked:
-        """Submits a document. If the node says that it lacks fields, adds them and submits it again."""
-        try:
-            return Asked(self._propose(path, text, name, finds), text)
-        except Refused as refused:
-            completed = canonical(_with_needs(parse_json(text), refused.problem.get("needs", {})))
-            if completed == text:
-                raise
-        return Asked(self._propose(path, completed, name, finds), completed)
+        return submit_completed(text, lambda it: self._propose(path, it, name and sha256(f"{name}/tier"), finds))
 
     def _propose(self, path: str, document: str, name: str, finds: bool = True) -> str:
         """With `finds`, returns an earlier proposal that has this name and this document."""
@@ -814,6 +804,17 @@ def _problem(status: int, text: str) -> dict[str, Any]:
     except ValueError:
         said = None
     return {"status": status, "detail": text, **(said if isinstance(said, dict) else {})}
+
+
+def submit_completed(text: str, submit: Callable[[str], str]) -> Asked:
+    """Submits a document. If the node says that it lacks fields, adds them and submits it again."""
+    try:
+        return Asked(submit(text), text)
+    except Refused as refused:
+        completed = canonical(_with_needs(parse_json(text), refused.problem.get("needs", {})))
+        if completed == text:
+            raise
+    return Asked(submit(completed), completed)
 
 
 def _with_needs(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping[str, Any]:

@@ -9,7 +9,7 @@ import uuid
 from typing import Any, Literal, Mapping, Sequence
 from urllib.parse import quote
 
-from .client import NEWS_S, PAUSE_S, Client
+from .client import NEWS_S, PAUSE_S, Client, submit_completed
 from .errors import Refused, Request
 from .signing import Key, sha256
 
@@ -137,12 +137,15 @@ class Drafts(_Member):
         again.
         """
         client = self._client
-        text = client._written(client._with_threshold(_document(draft, members or {})))
-        if client.key is not None:
-            claims = {"aud": client._id(), "digest": sha256(text), "jti": draft["submission_id"]}
-            text = f'{text[:-1]},"signature":"{client._sign("aegis-proposal+jws", claims)}"}}'
-        body = f'{{"version":{json.dumps(draft["version"])},"proposal":{text}}}'
-        return self.send(Request("POST", _path(draft["id"], "/submit"), body))["proposal_id"]
+
+        def send(text: str) -> str:
+            if client.key is not None:
+                claims = {"aud": client._id(), "digest": sha256(text), "jti": draft["submission_id"]}
+                text = f'{text[:-1]},"signature":"{client._sign("aegis-proposal+jws", claims)}"}}'
+            body = f'{{"version":{json.dumps(draft["version"])},"proposal":{text}}}'
+            return self.send(Request("POST", _path(draft["id"], "/submit"), body))["proposal_id"]
+
+        return submit_completed(client._written(_document(draft, members or {})), send).id
 
 
 class SharedState(_Member):

@@ -23,7 +23,7 @@ pub fn level_alarm(level: Level) -> Option<Alarm> {
         let remedy = format!(
             "if the leader runs an earlier version, run {release}, and then {raise} until the level is {oldest}"
         );
-        Alarm::new(ProblemCode::LevelNotServed.as_str(), problem).with_remedy(remedy)
+        Alarm::new("level_not_served", problem).with_remedy(remedy)
     })
 }
 

@@ -153,12 +153,17 @@ pub(crate) fn certifies_a_new_vote(cluster: &mut Cluster, node: u64) -> Result<(
 pub(crate) fn check_doctor(cluster: &mut Cluster) {
     let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
     let is_founded = cluster.invariants.signatures.may_be_founded;
+    // The proof against a liar stays after its replacement.
+    let convictions = Vec::from_iter(cluster.invariants.liars().iter().map(|liar| format!("seat {} has", liar - 1)));
     let is_true = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         report = cluster.doctor();
         let findings = report["findings"].as_array().unwrap().iter();
         let mut problems = findings.filter(|it| {
             let code = it["code"].as_str().unwrap();
-            !(EXPECTED.contains(&code) || is_founded && code == "committee_replaced")
+            let is_about_liar = convictions.iter().any(|seat| it["problem"].as_str().unwrap().contains(seat));
+            !(EXPECTED.contains(&code)
+                || is_founded && code == "committee_replaced"
+                || is_about_liar && code == "validator_fault")
         });
         (problems.next().is_none() == is_whole).then_some(())
     });

@@ -9,10 +9,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use aegis_committee::{MESSAGES, NOTICES};
 use aegis_config::Config;
 use aegis_ledger::Statement;
-use aegis_node::cluster::admin::ADMIN_COMMAND;
 use aegis_peers::{
     ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, Methods, NodeId, Peer, PeerError,
     PeerIdentity, PeerMethod, PeerRefusal, PeerServer, PeerService, Peers, PinError, StoreId,
@@ -151,9 +149,9 @@ async fn deceive(cluster: &Cluster, nodes: &[u64]) {
     }
 }
 
-/// The methods that a node offers its peers.
+/// The methods that a node offers its peers, except the one with which they would compare their tables.
 fn methods() -> Methods {
-    [ADMIN_COMMAND, MESSAGES, NOTICES].into_iter().try_fold(aegis_raft::methods(), Methods::and).unwrap()
+    Methods::new(aegis_node::peer_methods().filter(|method| method.path() != "/tables")).unwrap()
 }
 
 /// Waits until a validator has refused the pre-prepares of others because its audit log is different, and returns the

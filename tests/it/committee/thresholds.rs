@@ -108,7 +108,7 @@ fn clients_keep_thresholds_and_rules() {
             .unwrap();
         assert!(output.status.success(), "{program}: {output:?}");
         let expected = json!({
-            "standard": [null, null], "significant": [null, 3], "critical": [0.9, 3],
+            "standard": [null, null], "significant": [null, 3], "critical": ["0.9", 3],
             "own": 3, "lower": "policy_violation", "liar": "Mismatch",
             "tier": ["critical", "1/3", 86_400], "same": true, "payment": "2/2",
             "review": {"expect": "No leaks", "after_s": 60},

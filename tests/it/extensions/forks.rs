@@ -35,7 +35,7 @@ async fn decide(four: &Four, title: &str) {
     let line = format!("\nordinal {}\n", statement.ordinal);
     let [node, ..] = four.endpoints();
     eventually("a checkpoint covers the decision", async || {
-        let checkpoint = text(&aegis(&["--endpoint", &node, "checkpoint"]));
+        let checkpoint = text(&aegis(&["--endpoint", &node, "audit", "checkpoint"]));
         checkpoint.contains(&line).then_some(())
     })
     .await;

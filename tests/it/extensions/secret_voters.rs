@@ -74,7 +74,7 @@ fn after<'t>(text: &'t str, marker: &str) -> Vec<&'t str> {
 async fn check_and_find(cluster: &Cluster, command: &str, other: &str, [checked, cast]: [&str; 2]) {
     let mut words: Vec<&str> = command.split(' ').collect();
     assert_eq!(words[7..9], ["--code", checked]);
-    let ballot = |words: &[&str]| cluster.cli(&[&["ballot"], words].concat());
+    let ballot = |words: &[&str]| cluster.cli(&[&["proposal", "ballot"], words].concat());
     assert!(ballot(&words).status.success(), "{words:?}");
     let (proposal, agent) = (words[1], words[4]);
     // The other device has encrypted another answer than the voter believes.
@@ -183,7 +183,7 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     .await;
     let counted = &results["results"]["breakdown"];
     assert_eq!(*counted, json!({"for": 3, "against": 1, "abstain": 1}));
-    let late: Vec<_> = ["ballot"].into_iter().chain(check.split(' ')).collect();
+    let late: Vec<_> = ["proposal", "ballot"].into_iter().chain(check.split(' ')).collect();
     cluster.cli_ok(&late);
     let told = cluster.cli_ok(&["results", &proposal]);
     assert!(told.contains(UNREVIEWED), "{told}");

@@ -9,7 +9,7 @@ use aegis_answers::node::{ClusterStatus, NodeReading};
 use aegis_client::readings::{NodeReport, PATIENCE, first_status, read_nodes};
 use aegis_client::{Answer, Client, ClientError};
 use aegis_explain::{ApiFault, Diagnosis, Examination, diagnose_incarnations, diagnose_liar};
-use aegis_ledger::{ProposalNo, SeatName};
+use aegis_ledger::{Level, ProposalNo, SeatName};
 use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -64,7 +64,8 @@ impl Survey {
             Some(_) => Some(client.reading_stale().committee().await?.value),
             None => None,
         };
-        let proposed_keys = if status.committee.as_ref().is_some_and(|it| !it.silent_seats.is_empty()) {
+        let is_served = Level::reported(status.level()?.number).is_served();
+        let proposed_keys = if is_served && status.committee.as_ref().is_some_and(|it| !it.silent_seats.is_empty()) {
             proposed_keys(&client.reading_stale()).await?
         } else {
             BTreeMap::new()

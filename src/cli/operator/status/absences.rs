@@ -6,6 +6,7 @@ use aegis_answers::results::{Decision, DecisionList};
 use aegis_client::readings::EndpointStatuses;
 use aegis_client::{Client, ClientError};
 use aegis_explain::time::local;
+use aegis_ledger::Level;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::terminal::console::plain;
@@ -28,7 +29,7 @@ pub(super) async fn describe(client: &Client, statuses: &EndpointStatuses) -> Re
     let observers = others.filter(|other| !away(other).is_empty());
     let status = observers.min_by_key(|other| away(other).len()).unwrap_or(status);
     let away = away(status);
-    if away.is_empty() {
+    if away.is_empty() || !Level::reported(status.level()?.number).is_served() {
         return Ok(String::new());
     }
     // The status must also be shown while there is no leader.

@@ -42,7 +42,7 @@ pub(super) fn of_requests_to_signers(four: &Four, request: &str) {
         &format!("approvals approve {request} --yes --agent b --key b.pem"),
         &format!("approvals show {request}"),
         &format!("proposals show {request}"),
-        "seal prod id.pub --login root --detach --agent a --key a.pem",
+        "signer request prod id.pub --login root --detach --agent a --key a.pem",
         "signer change prod --need 3 --agent a --key a.pem",
     ] {
         try_command(&node, line, &REQUEST_LINES);
@@ -59,7 +59,7 @@ pub(super) fn of_requests_to_signers(four: &Four, request: &str) {
     let with_honest_node = format!("{key} --endpoint {},{}", node.url, four.endpoints()[1]);
     let output = node.run_with_lie(&with_honest_node, Some((path.to_owned(), earlier.to_string())));
     assert_fails(&output, 5, "the nodes name different keys or definitions");
-    for line in [key, "seal prod id.pub --login root --detach"] {
+    for line in [key, "signer request prod id.pub --login root --detach"] {
         assert_fails(
             &node.run_with_lie(line, Some((path.to_owned(), other.clone()))),
             5,

@@ -159,6 +159,13 @@ pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
     (AllowedDifference::To(Value::is_null), &["signers/jump/joint_key", "signers/jump/public_key"]),
 ];
 
+/// From level 3 on, the ledger deletes the removed guests of a removed host. The data of level 2 has two.
+pub fn drop_removed_guests(answer: &mut Value) {
+    if let Some(Value::Array(agents)) = answer.get_mut("agents") {
+        agents.retain(|it| !(it["status"] == "removed" && it["agent_id"].as_str().unwrap().starts_with("import-103f0e74:")));
+    }
+}
+
 /// Version 0.7.0 had a second list for the policy of panels. Today, one list has all policies by their names.
 pub fn join_policies(answer: &mut Value) {
     if let Some(Value::Array(more)) = answer.as_object_mut().and_then(|it| it.remove("record_policies")) {

@@ -23,7 +23,7 @@ async fn a_node_with_empty_tables_replays_the_log_of_each_release() {
     for release in Release::all() {
         let mut released = ReleasedCluster::start(release).await;
         let (id, ip) = ("5", released.cluster.ip(5).to_string());
-        assert_eq!(released.cluster.add_node(), 5);
+        assert_eq!(released.cluster.add_node_with(&["--port", "8003"]), 5);
         released.cluster.start_with(5, released.clock.rule());
         let (peers, api) = (format!("{ip}:8004"), format!("{ip}:8003"));
         released.run(&[
@@ -53,7 +53,8 @@ async fn neither_a_hold_nor_a_lost_node_keeps_old_data_closed() {
     aegis_testkit::needs!("faketime", "xz");
     for release in ["7496736", SIXTH] {
         let mut released = ReleasedCluster::stopped(Release::of(release));
-        for id in [1, 2, 4] {
+        // The seat of node 2 lacks its newest key, so the committee needs all others.
+        for id in [1, 3, 4] {
             fs::write(released.cluster.node_dir(id).join("store/mark-level-held"), "").unwrap();
             released.cluster.start_with(id, released.clock.rule());
         }
@@ -64,8 +65,8 @@ async fn neither_a_hold_nor_a_lost_node_keeps_old_data_closed() {
         released.assert_new_votes_have_safeguards().await;
         released.goes_on();
 
-        released.cluster.start_with(3, released.clock.rule());
-        released.cluster.node_ready(3).await;
+        released.cluster.start_with(2, released.clock.rule());
+        released.cluster.node_ready(2).await;
         released.same_chain().await;
         released.cluster.assert_states_agree().await;
     }

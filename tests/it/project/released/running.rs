@@ -52,6 +52,7 @@ impl ReleasedCluster {
         assert!(answers.len() > 100, "{}", answers.len());
         for (path, mut then) in answers {
             answers::join_policies(&mut then);
+            answers::drop_removed_guests(&mut then);
             let now = cluster.http.get(cluster.url(1, &format!("/{path}")));
             let now: Value = now.send().await.unwrap().json().await.unwrap();
             let place = path.split('?').next().unwrap();
