@@ -46,14 +46,14 @@ impl NodeSetup {
 }
 
 pub fn read_genesis(path: &Path) -> Result<Genesis> {
-    let issued = text::read_issued(path).with_context(|| format!("cannot read the genesis document {}", path.display()))?;
+    let issued =
+        text::read_issued(path).with_context(|| format!("cannot read the genesis document {}", path.display()))?;
     Genesis::parse(issued.into())
         .with_context(|| format!("{} is not a genesis document that this version can read", path.display()))
 }
 
 pub fn read_credentials(config: &Config, genesis: &Genesis) -> Result<(Credentials, CertificatesInUse)> {
-    let read =
-        |path: &PathBuf| text::read(path).with_context(|| format!("cannot read {}", path.display()));
+    let read = |path: &PathBuf| text::read(path).with_context(|| format!("cannot read {}", path.display()));
     let key = secret::read_certificate_key(&config.peers.key)?;
     let (authorities, own) = (read(&config.peers.authority)?, read(&config.peers.certificate)?);
     let credentials =

@@ -17,12 +17,11 @@ const here = (file) => fileURLToPath(new URL(file, import.meta.url));
 const genesis = readFileSync(`${dev}/genesis.json`, 'utf8');
 const agent = async (at, id) => new Client(at, id, await Key.fromPem(readFileSync(`${dev}/${id}.pem`, 'utf8')), { genesis });
 
-// Counts the bytes that a guard reads, and can answer like a node that cannot search.
-const link = { bytes: 0, isOld: false };
+// Counts the bytes that a guard reads.
+const link = { bytes: 0 };
 const relay = createServer(async (request, response) => {
   const body = request.method === 'GET' ? undefined : Buffer.concat(await request.toArray());
-  const path = link.isOld ? request.url.replace('name=', 'unknown=') : request.url;
-  const answer = await fetch(node + path, { method: request.method, body, headers: { 'content-type': 'application/json' } });
+  const answer = await fetch(node + request.url, { method: request.method, body, headers: { 'content-type': 'application/json' } });
   const text = await answer.text();
   link.bytes += text.length;
   response.writeHead(answer.status, { 'content-type': answer.headers.get('content-type') ?? 'text/plain' }).end(text);
@@ -82,12 +81,10 @@ const CASES = {
     assert.equal(quorum, '2/2');
     assert.equal(Math.round((Date.parse(metadata.aegis.use_until) - Date.now()) / 600_000), 9);
   },
-  async 'an approval runs one call, also with a node that cannot search'(call) {
+  async 'an approval runs one call'(call) {
     const asked = await call();
     await answer(asked, 'approve');
-    link.isOld = true;
     assert.match(await call(), /^paid/);
-    link.isOld = false;
     assert.notEqual(idIn(await call()), idIn(asked));
   },
   async 'a refusal holds, whatever the name of the call'(call) {

@@ -47,8 +47,10 @@ async fn below_level_9_only_an_operator_is_served() {
             let method: Method = method.to_uppercase().parse().unwrap();
             let request =
                 TestRequest::new(world.address, method.clone(), &format!("/{}", path.replace(['{', '}'], "")));
-            let reply =
-                if matches!(method, Method::POST | Method::PUT) { request.json(&json!({})) } else { request }.token(ADMIN).send().await;
+            let reply = if matches!(method, Method::POST | Method::PUT) { request.json(&json!({})) } else { request }
+                .token(ADMIN)
+                .send()
+                .await;
             if reply.status == 503 && reply.json()["code"] == "level_not_served" {
                 assert_ne!(reply.json()["may_take_effect"], true);
             } else {
@@ -60,7 +62,11 @@ async fn below_level_9_only_an_operator_is_served() {
     assert_eq!(world.node.index(), index);
     assert!(TestSubscriber::try_new(&world, "").await.is_err());
     let detail = world.get("/proposals?consistency=stale").send().await.problem(503, "level_not_served");
-    assert!(detail.contains("level 8") && detail.contains("`aegis cluster level release`, and then `aegis cluster level raise`"), "{detail}");
+    assert!(
+        detail.contains("level 8")
+            && detail.contains("`aegis cluster level release`, and then `aegis cluster level raise`"),
+        "{detail}"
+    );
 
     world.raise(Level::Nine);
     world.read("/proposals").await;

@@ -62,7 +62,8 @@ fn every_released_command_has_its_options_and_their_values() {
     }
     // These had no effect, and the changelog lists them.
     let signers = ["administrator-key", "agent", "key", "registrar-key"];
-    let of_lists = ["delegation list", "erasure list", "policy tiers"].map(|list| signers.map(|it| format!("{list} --{it} VALUE")));
+    let of_lists = ["delegation list", "erasure list", "policy tiers"]
+        .map(|list| signers.map(|it| format!("{list} --{it} VALUE")));
     assert_eq!(gone, [of_lists.as_flattened(), &["vote --again".to_owned()]].concat());
 }
 

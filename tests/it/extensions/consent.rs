@@ -153,7 +153,8 @@ async fn people_sign_what_they_see_and_decisions_do_what_they_say() {
     define(&four, "change", "prod", "--longest 8h").await;
     let mut keygen = Command::new("ssh-keygen");
     printed(keygen.args(["-q", "-N", "", "-t", "ed25519", "-f", &four.path("id")]).output().unwrap());
-    let request = printed(aegis(&four, &format!("signer request prod id.pub --login root --title Logs --detach {AS_A}")));
+    let request =
+        printed(aegis(&four, &format!("signer request prod id.pub --login root --title Logs --detach {AS_A}")));
 
     changed_fields::of_requests_to_signers(&four, &request);
     a_voter_sees_the_effect_and_only_a_person_is_asked(&four, &request);
@@ -189,7 +190,8 @@ async fn no_command_with_a_genesis_document_believes_a_changed_field() {
     printed(
         Command::new("ssh-keygen").args(["-q", "-N", "", "-t", "ed25519", "-f", &four.path("id")]).output().unwrap(),
     );
-    let request = printed(aegis(&four, &format!("signer request prod id.pub --login root --title Logs --detach {AS_A}")));
+    let request =
+        printed(aegis(&four, &format!("signer request prod id.pub --login root --title Logs --detach {AS_A}")));
     changed_fields_of_servers::of_pages(&four, &request, &decided);
     let secret = eventually("a joint key is ready", async || {
         let output = aegis(&four, "propose -q --open --secret --title Chair");

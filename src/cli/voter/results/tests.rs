@@ -66,7 +66,10 @@ fn the_approval_threshold_is_explained() {
                 "weighted_results": {"for": 0.5, "against": 0.25, "abstain": 0.25}}}),
             "2 of 3 voted for it (abstentions left out); at least two thirds are needed",
         ),
-        (json!({"threshold": 0.67, "requirement": {"comparison": "at_least", "share": "0.67", "of": "votes"}}), "1 of 4 voted for it; at least 67.0 % is needed"),
+        (
+            json!({"threshold": 0.67, "requirement": {"comparison": "at_least", "share": "0.67", "of": "votes"}}),
+            "1 of 4 voted for it; at least 67.0 % is needed",
+        ),
         (
             json!({"results": {"breakdown": {"for": 1, "against": 1, "abstain": 0},
                 "weighted_results": {"for": 0.75, "against": 0.25, "abstain": 0}}}),

@@ -162,7 +162,9 @@ pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
 /// From level 3 on, the ledger deletes the removed guests of a removed host. The data of level 2 has two.
 pub fn drop_removed_guests(answer: &mut Value) {
     if let Some(Value::Array(agents)) = answer.get_mut("agents") {
-        agents.retain(|it| !(it["status"] == "removed" && it["agent_id"].as_str().unwrap().starts_with("import-103f0e74:")));
+        agents.retain(|it| {
+            !(it["status"] == "removed" && it["agent_id"].as_str().unwrap().starts_with("import-103f0e74:"))
+        });
     }
 }
 
