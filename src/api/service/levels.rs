@@ -42,9 +42,10 @@ impl Service {
         if level.reaches(needed) {
             return Ok(());
         }
+        let raise = RemedyCommand::RaiseLevel { without: &[] };
         let detail = format!(
             "this needs level {needed}, but the cluster is at level {level}, so some nodes may have a version that cannot \
-             read this. Upgrade all nodes, then run `aegis cluster level raise`"
+             read this. Upgrade all nodes, then run {raise}"
         );
         Err(Problem::new(ProblemCode::LevelTooLow, detail))
     }
