@@ -66,7 +66,8 @@ impl MailServer {
         let url = Url::parse(text).map_err(|error| format!("the address of the mail server: {error}; {example}"))?;
         let tls = url.query_pairs().find(|(name, _)| name == "tls").map(|(_, value)| value);
         let (encryption, port) = match (url.scheme(), tls.as_deref()) {
-            ("smtp", None) => (Encryption::Never, 25),
+            ("smtp", None) if url.password().is_some() => (Encryption::Required, 25),
+            ("smtp", None | Some("none")) => (Encryption::Never, 25),
             ("smtp", Some("opportunistic")) => (Encryption::IfOffered, 587),
             ("smtp", Some("required")) => (Encryption::Required, 587),
             ("smtps", _) => (Encryption::Always, 465),
@@ -335,7 +336,7 @@ pub(crate) mod tests {
     async fn send(login: &str, behaviour: Behaviour) -> (Result<String, DeliveryError>, Vec<String>) {
         let (port, task) = server(behaviour).await;
         let from = "Aegis <aegis@ex\u{e4}mple.org>".parse().unwrap();
-        let server = format!("smtp://{login}127.0.0.1:{port}");
+        let server = format!("smtp://{login}127.0.0.1:{port}?tls=none");
         let mailer = Mailer::new(&server, &from).unwrap();
         // Only some servers accept a domain with non-ASCII characters in the envelope.
         let mailer = Mailer { from: "Aegis <aegis@example.org>".parse().unwrap(), ..mailer };
@@ -428,6 +429,8 @@ pub(crate) mod tests {
             ("smtp://a.org?tls=opportunistic", 587, Encryption::IfOffered),
             ("smtp://a.org", 25, Encryption::Never),
             ("smtp://a.org:2525", 2525, Encryption::Never),
+            ("smtp://ann:secret@a.org", 25, Encryption::Required),
+            ("smtp://ann:secret@a.org?tls=none", 25, Encryption::Never),
         ] {
             let server = MailServer::parse(text).unwrap();
             assert_eq!((server.port, server.encryption), (port, encryption), "{text}");
