@@ -229,7 +229,7 @@ catalogue! {
     Gauge PROPOSALS = "aegis_proposals", Count;
         "Proposals by status."
     Counter VOTES = "aegis_votes_total", Count;
-        "Accepted ballots by answer."
+        "Accepted ballots."
     Counter REFUSALS = "aegis_refusals_total", Count;
         "Refused requests and refused parts of batches."
     Histogram PARTICIPATION = "aegis_participation_ratio", Percent, RATIOS;

@@ -45,11 +45,8 @@ async fn ballots_and_entries_are_counted_on_every_node() {
     }
     let last = last_index(&cluster, cluster.leader().await).await;
     for node in cluster.ids() {
-        for (answer, count) in answers {
-            let series = format!("aegis_votes_total{{answer=\"{answer}\"}}");
-            let expected = f64::from(u32::try_from(count).unwrap());
-            cluster.metric_is(node, &series, expected).await;
-        }
+        // Strangers can read the metrics, so the series has no label for the answer.
+        cluster.metric_is(node, "aegis_votes_total", 7.0).await;
         for series in ["aegis_last_index", "aegis_committed_index", "aegis_applied_index"] {
             cluster.metric_is(node, series, value(last)).await;
         }

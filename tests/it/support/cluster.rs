@@ -452,7 +452,7 @@ impl Cluster {
     }
 
     /// Returns the current value of a series on a node, for example of `aegis_term` or
-    /// `aegis_votes_total{answer="for"}`.
+    /// `aegis_proposals{status="voting"}`.
     pub async fn metric(&self, id: u64, series: &str) -> Option<f64> {
         metric(&self.http, &self.root(id), series).await
     }

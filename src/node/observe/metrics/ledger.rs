@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use aegis_api::metrics as catalogue;
-use aegis_ledger::{Choice, CoreRecord, Event, EventKind, EvidenceKind, Marks, Outcome, Ppb, Status};
+use aegis_ledger::{CoreRecord, Event, EventKind, EvidenceKind, Outcome, Ppb, Status};
 use metrics::{Counter, Gauge, Histogram};
 
 use super::values::value;
@@ -14,9 +14,7 @@ const REPUTATION_RANGE: Ppb = Ppb(200_000_000);
 
 /// Counts the events of the ledger as this node applies them.
 pub(crate) struct LedgerMetrics {
-    votes: [Counter; Choice::ALL.len()],
-    option_votes: Counter,
-    hidden_votes: Counter,
+    votes: Counter,
     reputation: Gauge,
     reputation_ranges: [Gauge; REPUTATION_RANGES.len()],
     statuses: [Gauge; Status::ALL.len()],
@@ -28,9 +26,7 @@ pub(crate) struct LedgerMetrics {
 impl LedgerMetrics {
     pub(super) fn new() -> Self {
         let this = Self {
-            votes: Choice::ALL.map(|choice| catalogue::VOTES.with([("answer", choice.as_str())])),
-            option_votes: catalogue::VOTES.with([("answer", "options")]),
-            hidden_votes: catalogue::VOTES.with([("answer", "hidden")]),
+            votes: catalogue::VOTES.with([]),
             reputation: catalogue::AVERAGE_REPUTATION.with([]),
             reputation_ranges: REPUTATION_RANGES.map(|range| catalogue::REPUTATION_AGENTS.with([("range", range)])),
             statuses: Status::ALL.map(|status| catalogue::PROPOSALS.with([("status", status.as_str())])),
@@ -38,7 +34,7 @@ impl LedgerMetrics {
             latency: catalogue::CONSENSUS_LATENCY.with([]),
             achieved: catalogue::CONSENSUS_ACHIEVED.with([]),
         };
-        for counter in this.votes.iter().chain([&this.option_votes, &this.hidden_votes, &this.achieved]) {
+        for counter in [&this.votes, &this.achieved] {
             counter.absolute(0);
         }
         for kind in EvidenceKind::ALL {
@@ -63,13 +59,7 @@ impl LedgerMetrics {
 
     pub(crate) fn count_event(&self, event: &Event) {
         match &event.kind {
-            EventKind::VoteCast { marks: Marks::Hidden, .. } => self.hidden_votes.increment(1),
-            EventKind::VoteCast { marks, .. } => {
-                let sides = self.votes.iter().zip(Choice::ALL);
-                let side = sides.filter(|(_, choice)| Some(*choice) == marks.side());
-                let counter = side.map(|(counter, _)| counter).next();
-                counter.unwrap_or(&self.option_votes).increment(1);
-            }
+            EventKind::VoteCast { .. } => self.votes.increment(1),
             EventKind::EvidenceFound { kind, .. } => {
                 if !kind.is_for_review() {
                     detected(*kind).increment(1);

@@ -211,7 +211,7 @@ impl Cluster {
         self.until(&format!("node {id} raises {code}"), |this| this.alarm(id, code))
     }
 
-    /// Returns the value of a series, such as `aegis_term` or `aegis_votes_total{answer="for"}`.
+    /// Returns the value of a series, such as `aegis_term` or `aegis_proposals{status="voting"}`.
     pub fn metric(&mut self, id: u64, series: &str) -> Option<u64> {
         let text = self.get_root(id, "/metrics")?.text;
         let mut lines = text.lines();
