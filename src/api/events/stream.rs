@@ -7,7 +7,6 @@ use aegis_http::{Holder, HttpRefusal, Share};
 use aegis_ledger::LogIndex;
 use bytes::{Bytes, BytesMut};
 use futures::StreamExt as _;
-use http::header::CACHE_CONTROL;
 use http::{HeaderName, HeaderValue};
 use tokio::time::{Interval, interval};
 
@@ -50,7 +49,6 @@ pub(crate) async fn stream(
     });
     let pieces = futures::stream::iter(start).chain(pieces);
     let reply = Reply::stream("text/event-stream", None, Box::pin(pieces))
-        .header(CACHE_CONTROL, HeaderValue::from_static("no-store"))
         .header(X_ACCEL_BUFFERING, HeaderValue::from_static("no"));
     Ok(reply)
 }

@@ -4,7 +4,6 @@ use aegis_answers::Text;
 use aegis_answers::tokens::{self, Token, TokenIssued, TokenList, TokenRequest};
 use aegis_ledger::{Archive, TokenNo, query};
 use http::StatusCode;
-use http::header::CACHE_CONTROL;
 
 use crate::requests::tokens::grant;
 use crate::server::call::Call;
@@ -33,8 +32,7 @@ pub(crate) async fn issue(call: &Call) -> HandlerResult {
     let issued = service.issue_token(&caller, principal, grant(request)?);
     let (index, no, token) = issued.await?;
     let body = TokenIssued { token_id: Text(no), token };
-    let no_store = http::HeaderValue::from_static("no-store");
-    Ok(Reply::json(&body).status(StatusCode::CREATED).header(CACHE_CONTROL, no_store).at(index))
+    Ok(Reply::json(&body).status(StatusCode::CREATED).at(index))
 }
 
 /// List tokens

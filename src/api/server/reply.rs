@@ -152,6 +152,8 @@ impl Reply {
             headers.insert(http::header::CONNECTION, HeaderValue::from_static("close"));
         }
         headers.extend(self.headers);
+        // Otherwise a shared cache may choose a lifetime, and serve old results or erased texts.
+        headers.entry(http::header::CACHE_CONTROL).or_insert(HeaderValue::from_static("no-store"));
         response
     }
 }
@@ -159,7 +161,7 @@ impl Reply {
 const AEGIS_INDEX: HeaderName = HeaderName::from_static("aegis-index");
 pub(crate) const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 /// The number of headers that [`Reply::into_response`] can add.
-const COMMON_HEADERS: usize = 5;
+const COMMON_HEADERS: usize = 6;
 
 /// Converts a problem to an answer, for requests that `dispatch` does not handle.
 pub fn problem_response(problem: &Problem) -> axum::response::Response {
