@@ -7,10 +7,11 @@ use aegis_answers::proposals::{self, ProposalSubmitted};
 use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
 use aegis_explain::DocumentEffect;
-use aegis_ledger::{Document, LogIndex, ProblemCode, Receipt};
+use aegis_ledger::{LogIndex, ProblemCode, Receipt};
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::problem::Problem;
+use crate::requests::metadata::Metadata;
 use crate::requests::proposals::ProposalRequest;
 use crate::server::call::{Call, JSON_DEPTH_MAX, parse_json};
 use crate::server::reply::{HandlerResult, Reply};
@@ -38,19 +39,13 @@ impl ProposalBody {
         let request: ProposalRequest<'_> = parse_json(body)?;
         let document = document_of(&request, body, fixed)?;
         request.check_deadline()?;
+        Metadata::of(&document).check()?;
         Ok(Self { document, signature: request.signature })
     }
 
     pub(super) fn warning(&self) -> Option<String> {
         let effect = DocumentEffect::warning(&self.document).map(|warning| warning.to_string());
-        effect.or_else(|| {
-            let document = Some(&self.document).filter(|text| text.contains("consensus_threshold"))?;
-            let round = Document::read(document).ok()?.round_without_threshold()?;
-            Some(format!(
-                "if the vote reaches round {round}, more votes for than against are enough, whatever the \
-                 `consensus_threshold` is; a lower `max_rounds` prevents that"
-            ))
-        })
+        effect.or_else(|| Metadata::of(&self.document).warning())
     }
 }
 

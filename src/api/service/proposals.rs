@@ -3,7 +3,8 @@
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Typ};
 use aegis_ledger::{
-    AgentId, Command, Document, Entry, LogIndex, Principal, Receipt, Refusal, RequestKey, ThresholdNeeds, query,
+    AgentId, Archive, ArchiveError, Command, Document, Entry, LogIndex, Policy, Principal, Receipt, Refusal,
+    RequestKey, ThresholdNeeds, query,
 };
 
 use super::keys::{ClaimedSigner, bad_signature, check_jti, parse};
@@ -35,6 +36,7 @@ impl Service {
             Principal::Agent(author) if signature.is_none() => self.in_space(document, author).await?,
             _ => document,
         };
+        let document = if signature.is_none() { self.with_threshold(document, &principal).await? } else { document };
         if document.len() > TEXT_BYTES_MAX {
             return Err(Problem::document_too_large(document.len(), TEXT_BYTES_MAX));
         }
@@ -62,17 +64,20 @@ impl Service {
         }
     }
 
-    /// Fails if a document lacks fields to keep its threshold, unless the ledger has answered this very request before.
+    /// Adds the fields that a document lacks to keep its threshold.
+    async fn with_threshold(&self, text: String, author: &Principal) -> Result<String, Problem> {
+        let Some(document) = Document::parse(&text).ok().filter(Document::may_need_threshold) else {
+            return Ok(text);
+        };
+        let view = self.backend.view(Consistency::Linearizable).await?;
+        Ok(document.with_threshold_of(&text, &policy_of(&*view.archive, author, &document)?))
+    }
+
+    /// Fails if a signed document lacks such fields, unless the ledger has answered this very request before.
     async fn check_threshold(&self, document: &Document, entry: &Entry) -> Result<(), Problem> {
         let view = self.backend.view(Consistency::Linearizable).await?;
-        let archive = &*view.archive;
-        // The author's own space counts, so the refusal shows no policy of another one.
-        let space = match &entry.principal {
-            Principal::Agent(author) => query::space_of_agent(archive, author)?,
-            _ => None,
-        };
-        let needs = document.threshold_needs(query::policies(archive)?.chosen(space.as_ref(), document.category));
-        if needs == ThresholdNeeds::default() || query::answer(archive, entry)?.is_some() {
+        let needs = document.threshold_needs(&policy_of(&*view.archive, &entry.principal, document)?);
+        if needs == ThresholdNeeds::default() || query::answer(&*view.archive, entry)?.is_some() {
             return Ok(());
         }
         Err(Problem::lacks_threshold(needs))
@@ -118,6 +123,15 @@ impl Service {
         self.check_bearer(caller, &principal).await?;
         Ok((principal, caller.key_from_statement("jti", &claims.jti)?))
     }
+}
+
+/// The author's own space counts, so an answer shows no policy of another one.
+fn policy_of(archive: &dyn Archive, author: &Principal, document: &Document) -> Result<Policy, ArchiveError> {
+    let space = match author {
+        Principal::Agent(author) => query::space_of_agent(archive, author)?,
+        _ => None,
+    };
+    Ok(query::policies(archive)?.chosen(space.as_ref(), document.category).clone())
 }
 
 /// Parses the id of the agent that signed a statement.

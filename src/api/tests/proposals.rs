@@ -553,6 +553,37 @@ async fn the_refusal_of_a_signed_proposal_names_what_keeps_its_threshold() {
 }
 
 #[tokio::test]
+async fn a_proposal_with_a_threshold_has_three_rounds_unless_it_asks_for_more() {
+    let world = ApiWorld::with_agents(3).await;
+    for (fields, rounds) in
+        [(json!({"consensus_threshold": 0.9}), 3), (json!({"consensus_threshold": 0.9, "max_rounds": 5}), 5)]
+    {
+        let submitted = world.admin("/propose", &document(fields)).await.ok(201);
+        let proposal = world.read(&format!("/proposals/{}", submitted["proposal_id"].as_str().unwrap())).await;
+        assert_eq!(proposal["max_rounds"], rounds);
+    }
+}
+
+#[tokio::test]
+async fn a_setting_in_the_wrong_place_is_not_ignored() {
+    let world = ApiWorld::with_agents(3).await;
+    let submit = async |metadata: Value| world.admin("/proposals", &document(json!({"metadata": metadata}))).await;
+    for key in ["aegis.threshold", "Aegis.Threshold", "aegis_threshold", "metadata.aegis.threshold", "ageis.threshold"]
+    {
+        let detail = submit(json!({key: 0.9})).await.problem(422, "invalid_field");
+        assert!(detail.contains(r#""metadata": {"aegis": {"threshold":0.9}}"#), "{detail}");
+    }
+    for key in ["Aegis", "ageis", "aegis ", "agis"] {
+        let detail = submit(json!({key: {"results": "secret"}})).await.problem(422, "invalid_field");
+        assert!(detail.contains(r#"{"aegis": {"results":"secret"}}"#), "{detail}");
+    }
+    let warned = submit(json!({"threshold": 0.9})).await.ok(201);
+    assert!(warned["warning"].as_str().unwrap().contains("`metadata.aegis`"), "{warned}");
+    let own = json!({"aegis_run": 7, "regis": "Paris", "results": "https://example.org", "aegis": {"threshold": 0.9}});
+    assert_eq!(submit(own).await.ok(201)["warning"], Value::Null);
+}
+
+#[tokio::test]
 async fn a_voter_is_told_how_long_a_reason_must_be() {
     let world = ApiWorld::with_agents(3).await;
     for (method, expected) in

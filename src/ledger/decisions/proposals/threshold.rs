@@ -88,12 +88,6 @@ impl OpeningRules {
 }
 
 impl Document {
-    /// Returns the round from which the author's `consensus_threshold` may not hold, unless the document ends before it.
-    pub fn round_without_threshold(&self) -> Option<u32> {
-        (self.threshold.is_some() && self.max_rounds.is_none_or(|rounds| rounds >= FALLBACK_ROUND))
-            .then_some(FALLBACK_ROUND)
-    }
-
     pub(super) fn has_protected_threshold(&self, level: Level) -> bool {
         level.protects_thresholds() && self.category > Category::Standard
     }
