@@ -15,7 +15,7 @@ pub(crate) mod forwarded;
 mod keys;
 pub(crate) mod levels;
 mod members;
-mod orders;
+pub(crate) mod orders;
 mod overload;
 mod proposals;
 mod rate_limit;

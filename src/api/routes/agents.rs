@@ -18,6 +18,7 @@ use crate::server::page::ListPage;
 use crate::server::reply::{HandlerResult, Reply};
 use crate::server::route::BASES;
 use crate::service::batch;
+use crate::service::orders::check_token_is_enough;
 
 /// Register an agent
 ///
@@ -188,7 +189,8 @@ pub(crate) async fn remove(call: &Call) -> HandlerResult {
 
 /// Replace an agent's key
 ///
-/// Ballots that were signed with the old key remain valid. In a cluster with a committee, an attested agent needs an
+/// Ballots that were signed with the old key remain valid. The agent signs the command with its present key. In
+/// a cluster with a committee, an attested agent needs an
 /// attestation of its new key, and other agents need a signed command.
 #[utoipa::path(
     post,
@@ -217,6 +219,7 @@ pub(crate) async fn replace_key(call: &Call) -> HandlerResult {
         (attestation, proof, None) => {
             let principal = call.service().require_bearer(&call.caller()).await?;
             let command = Command::ReplaceKey { agent, key, attestation, proof };
+            check_token_is_enough(&principal, &command)?;
             call.carry_out(principal, command).await?
         }
     };

@@ -1,10 +1,10 @@
-//! Orders: commands that need a signed statement in a cluster with a committee. In other clusters they need a token,
-//! but steps and acts can be signed instead.
+//! Orders: commands that need a signed statement in a cluster with a committee. In other clusters a token is
+//! enough, unless the command speaks for an agent.
 
 use aegis_crypto::Signatures;
 use aegis_ledger::{
-    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Receipt, Refusal, Refused,
-    RequestKey, query, refusing_key,
+    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Principal, ProblemCode, Receipt,
+    Refusal, Refused, RequestKey, query, refusing_key,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature, check_jti};
@@ -58,7 +58,7 @@ impl Service {
                 (checked.signer.principal(), key, command)
             }
             Some(statement) => {
-                if !matches!(order, Ordered::Step { .. } | Ordered::Act(_)) {
+                if !matches!(order, Ordered::Step { .. } | Ordered::Act(_) | Ordered::ReplaceKey { .. }) {
                     return Err(Problem::invalid_field(
                         "signature",
                         "only a cluster with a committee accepts it for this request; leave it out, and send a token",
@@ -81,6 +81,7 @@ impl Service {
                     (Command::RemoveAgent { .. }, Some(declared)) => self.require_rank(caller, declared.role).await?,
                     _ => self.require_bearer(caller).await?,
                 };
+                check_token_is_enough(&principal, &command)?;
                 (principal, self.key(caller)?, command)
             }
         };
@@ -104,6 +105,17 @@ impl Service {
         verify_order(&*view.archive, backend.genesis(), backend.signatures(), &checked, order)?;
         self.check_bearer(caller, &checked.signer.principal()).await?;
         Ok(checked)
+    }
+}
+
+/// Owners can issue the tokens of their members, so an agent's token never speaks for that agent.
+pub(crate) fn check_token_is_enough(holder: &Principal, command: &Command) -> Result<(), Problem> {
+    match (holder, command.must_be_signed()) {
+        (Principal::Agent(agent), Some(declared)) if declared.speaks_for_agent() => Err(Problem::new(
+            ProblemCode::SignatureRequired,
+            format!("a token is not enough for `{}`; sign the command with a key of {agent}", command.kind()),
+        )),
+        _ => Ok(()),
     }
 }
 

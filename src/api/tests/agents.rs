@@ -1,6 +1,7 @@
 //! Agents, their keys, their tokens and their rights.
 
 use aegis_crypto::{Typ, jws};
+use aegis_ledger::Ordered;
 use serde_json::{Value, json};
 
 use crate::support::world::*;
@@ -164,15 +165,17 @@ async fn an_idempotency_key_repeats_the_first_answer() {
 #[tokio::test]
 async fn only_the_agent_or_an_administrator_replaces_a_key() {
     let world = ApiWorld::with_agents(2).await;
-    let (own, other) = (world.token("a1").await, world.token("a2").await);
-    let body = json!({"public_key": jwk(10)});
-    let replace = |token: String, body: Value| world.post("/agents/a1/keys").token(&token).json(&body).send();
-    world.post("/agents/a1/keys").json(&body).send().await.problem(401, "unauthenticated");
-    replace(other, body.clone()).await.problem(403, "forbidden");
-    let replaced = replace(own.clone(), body.clone()).await.ok(201);
+    let replace = |by: &str, signer: u32, new: u32| {
+        let ordered = Ordered::ReplaceKey { agent: id(1), key: secret(new).public().into() };
+        let signature = sign_command(signer, &world.order(by, &ordered));
+        world.post("/agents/a1/keys").json(&json!({"public_key": jwk(new), "signature": signature})).send()
+    };
+    world.post("/agents/a1/keys").json(&json!({"public_key": jwk(10)})).send().await.problem(401, "unauthenticated");
+    replace("a2", 2, 10).await.problem(403, "forbidden");
+    let replaced = replace("a1", 1, 10).await.ok(201);
     assert_eq!(replaced["attested"], false);
     assert_eq!(replaced["kid"], secret(10).public().kid().to_string());
-    replace(own, json!({"public_key": jwk(2)})).await.problem(409, "key_in_use");
+    replace("a1", 10, 2).await.problem(409, "key_in_use");
 
     let mut claims = world.registration_claims(1);
     claims.jwk = secret(11).public().into();

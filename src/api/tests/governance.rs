@@ -40,11 +40,14 @@ async fn the_default_policies_are_listed_with_all_rules() {
 #[tokio::test]
 async fn delegations_can_be_created_listed_and_revoked() {
     let world = ApiWorld::with_agents(3).await;
-    let token = world.token("a1").await;
-    let delegate = |body: Value| world.post("/delegations").token(&token).json(&body).send();
-    delegate(json!({"to": "a2"})).await.done();
-    delegate(json!({"to": "a3", "scope": "category:critical"})).await.done();
-    delegate(json!({"to": "a1"})).await.problem(409, "delegation_cycle");
+    let delegate = |body: Value| world.post("/delegations").json(&body).send();
+    let signed = |to: u32, scope: &str| {
+        let body = json!({"to": id(to), "scope": scope});
+        world.signed(1, serde_json::from_value::<acts::Delegate>(body.clone()).unwrap(), body)
+    };
+    world.delegate(1, 2).await;
+    delegate(signed(3, "category:critical")).await.done();
+    delegate(signed(1, "all")).await.problem(409, "delegation_cycle");
     delegate(json!({"to": "a2", "scope": "some"})).await.problem(400, "invalid_json");
     for (body, expected) in [
         (json!({"to": "a2", "odd": 1}), "`odd`: unknown field; the known ones are `scope`, `to`, `signature`"),
@@ -78,8 +81,8 @@ async fn delegations_can_be_created_listed_and_revoked() {
     let one = world.read(&format!("/proposals/{proposal}/electorate?agent=a1")).await;
     assert_eq!(one["electors"], json!([electors["electors"][0]]));
 
-    let revoke = world.delete("/delegations").token(&token).json(&json!({"scope": "all"}));
-    revoke.send().await.done();
+    let revoke = world.signed(1, acts::Revoke { scope: DelegationScope::All }, json!({"scope": "all"}));
+    world.delete("/delegations").json(&revoke).send().await.done();
     assert_eq!(world.read("/delegations").await["delegations"].as_array().unwrap().len(), 1);
 }
 
@@ -92,12 +95,11 @@ async fn a_decision_can_be_appealed() {
     }
     let path = format!("/proposals/{proposal}/appeals");
     world.get(&path).send().await.problem(404, "not_found");
-    let token = world.token("a1").await;
-    let grounds = json!({"grounds": "unheard"});
-    let appealed = world.post(&path).token(&token).json(&grounds).send().await.ok(200);
+    let act = acts::Appeal { proposal: proposal.parse().unwrap(), grounds: "unheard".to_owned() };
+    let appeal = || world.post(&path).json(&world.signed(1, act.clone(), json!({"grounds": "unheard"}))).send();
+    let appealed = appeal().await.ok(200);
     assert_eq!(appealed, json!({"proposal_id": proposal, "status": "appealed"}));
-    let twice = world.post(&path).token(&token).json(&grounds).send().await;
-    twice.problem(409, "already_appealed");
+    appeal().await.problem(409, "already_appealed");
     let named = json!({"grounds": "x", "proposal": proposal});
     world.admin(&path, &named).await.problem(422, "invalid_field");
 
@@ -111,6 +113,26 @@ async fn a_decision_can_be_appealed() {
     assert_eq!(appeal["appellants"][0]["grounds"], "unheard");
     assert_eq!(appeal["decision"]["revote"], true);
     assert_eq!(world.read(&format!("/proposals/{proposal}")).await["round"], 2);
+}
+
+#[tokio::test]
+async fn the_token_of_an_elector_does_not_speak_for_it() {
+    let world = ApiWorld::with_agents(3).await;
+    let proposal = world.propose().await;
+    world.approve(&proposal, 3).await;
+    let (token, index) = (world.token("a1").await, world.node.index());
+    for (path, body) in [
+        ("/agents/a1/keys/more", json!({"key": jwk(9)})),
+        ("/agents/a1/keys", json!({"public_key": jwk(9)})),
+        ("/agents/a1/keys", json!({"public_key": jwk(9), "proof": "a.b.c"})),
+        ("/agents/a1/keys/end", json!({"kid": secret(1).public().kid()})),
+        ("/delegations", json!({"to": "a2"})),
+        ("/delegations/until", json!({"to": "a2", "until": "2090-01-01T00:00:00Z"})),
+        (&format!("/proposals/{proposal}/appeals"), json!({"grounds": "unheard"})),
+    ] {
+        world.post(path).token(&token).json(&body).send().await.problem(401, "signature_required");
+    }
+    assert_eq!(world.node.index(), index);
 }
 
 #[tokio::test]

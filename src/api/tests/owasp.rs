@@ -19,7 +19,7 @@ async fn api1_agents_cannot_change_proposals_of_others() {
         tried.problem(403, "forbidden");
     }
     let key = world.post("/agents/a1/keys").token(&other).json(&json!({"public_key": jwk(9)}));
-    key.send().await.problem(403, "forbidden");
+    key.send().await.problem(401, "signature_required");
     assert_eq!(world.read(&format!("/proposals/{id}")).await["status"], "draft");
 }
 
@@ -110,6 +110,7 @@ async fn api8_answers_have_safe_headers() {
         let request = world.get(path).header("origin", "https://example.org");
         let answer = request.send().await;
         assert_eq!(answer.header("x-content-type-options"), "nosniff", "{path}");
+        assert_eq!(answer.header("cache-control"), "no-store", "{path}");
         for absent in ["server", "x-powered-by", "access-control-allow-origin", "set-cookie"] {
             assert!(!answer.headers.contains_key(absent), "{path}: {absent}");
         }

@@ -91,15 +91,14 @@ async fn a_recurring_vote_links_to_the_next_one() {
 #[tokio::test]
 async fn a_delegation_shows_its_end() {
     let world = ApiWorld::with_agents(2).await;
-    let token = world.token("a1").await;
     let until = |ms: u64| {
         let now = world.node.now.load(std::sync::atomic::Ordering::SeqCst);
         aegis_ledger::LedgerTime(now + ms).rfc3339()
     };
     let delegate = async |until: &str| {
         let body = json!({"to": "a2", "until": until});
-        let request = world.post("/delegations/until").token(&token);
-        request.json(&body).send().await
+        let act: aegis_ledger::acts::DelegateUntil = serde_json::from_value(body.clone()).unwrap();
+        world.post("/delegations/until").json(&world.signed(1, act, body)).send().await
     };
     delegate(&until(0)).await.problem(422, "invalid_field");
     let end = until(3_600_000);

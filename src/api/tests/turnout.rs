@@ -34,10 +34,8 @@ async fn a_changed_vote_is_listed_once() {
 #[tokio::test]
 async fn a_non_voter_is_counted_through_the_nearest_delegate_that_voted() {
     let world = ApiWorld::with_agents(4).await;
-    for (from, to) in [("a1", "a2"), ("a2", "a3")] {
-        let request = world.post("/delegations").token(&world.token(from).await);
-        request.json(&json!({"to": to})).send().await.done();
-    }
+    world.delegate(1, 2).await;
+    world.delegate(2, 3).await;
     let proposal = world.propose().await;
     let path = format!("/proposals/{proposal}/non-voters");
     let listed = async || {

@@ -1,4 +1,4 @@
-//! Sends the commands that must be signed if the cluster has a committee. Without a committee, the API token is enough.
+//! Sends the commands that must be signed if the cluster has a committee. Without one, the API token is enough for most.
 //!
 //! Each method takes the signer of the command, or `None` to rely on the token.
 
@@ -36,10 +36,10 @@ impl SigningRules {
     }
 
     /// Whether the cluster takes the signature of `by` for a command. Without a committee only agents sign, and only
-    /// steps and acts.
+    /// steps, acts and new keys.
     #[must_use]
     pub const fn takes_signature(self, by: &Principal, command: &Ordered) -> bool {
-        let is_signable = matches!(command, Ordered::Step { .. } | Ordered::Act(_));
+        let is_signable = matches!(command, Ordered::Step { .. } | Ordered::Act(_) | Ordered::ReplaceKey { .. });
         self.has_committee || (is_signable && matches!(by, Principal::Agent(_)))
     }
 }

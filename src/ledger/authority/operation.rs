@@ -320,6 +320,36 @@ impl OperationSpec {
         &found.expect("every step is declared").1
     }
 
+    /// Returns true if the agent who gives this command thereby changes its own keys, or says what only it can say about a vote.
+    pub const fn speaks_for_agent(&self) -> bool {
+        use AuthorizedGroup as By;
+        match self.by {
+            By::PresentKey
+            | By::Itself
+            | By::Delegator
+            | By::Elector
+            | By::Voter
+            | By::Member
+            | By::Decider
+            | By::Reviewer
+            | By::Arbiter
+            | By::Chair
+            | By::Officer => true,
+            // Owners can give such a command in their own name, if it has a role.
+            By::RegistrarOrAgent => self.role.is_none(),
+            By::Author
+            | By::AuthorOrOracle
+            | By::Proposer
+            | By::Oracle
+            | By::Analyser
+            | By::Manager
+            | By::Owner
+            | By::Operator
+            | By::Registrar
+            | By::Administrator => false,
+        }
+    }
+
     /// Describes an operation. Its name is the same in documents and in the audit log.
     pub(crate) const fn new<I: OperationInput>(
         level: Level,

@@ -300,6 +300,17 @@ impl ApiWorld {
         }
     }
 
+    /// Adds the signature of agent `n` to the body of an act.
+    pub fn signed(&self, n: u32, act: impl Into<Act>, mut body: Value) -> Value {
+        body["signature"] = sign_command(n, &self.order(id(n).as_str(), &Ordered::Act(act.into()))).into();
+        body
+    }
+
+    pub async fn delegate(&self, from: u32, to: u32) {
+        let act = acts::Delegate { scope: DelegationScope::All, to: id(to) };
+        self.post("/delegations").json(&self.signed(from, act, json!({"to": id(to)}))).send().await.done();
+    }
+
     /// Takes a step with a proposal, by a command that an administrator signed.
     pub async fn take(&self, proposal: &str, step: Step) -> ServerReply {
         let ordered = Ordered::Step { proposal: proposal.parse().unwrap(), step };

@@ -322,8 +322,7 @@ async fn forecasts_appear_once_they_have_worked_and_the_outcome_after_ones_vote(
     let found = as_another.token(&world.token("a2").await).send().await;
     assert_eq!(found.ok(200)["outcome"]["withheld"], "not_voted");
 
-    let delegation = world.post("/delegations").token(&world.token("a9").await);
-    delegation.json(&json!({"to": "a8"})).send().await.done();
+    world.delegate(9, 8).await;
     let delegated = advice(&world, &world.propose().await).await;
     assert_eq!(delegated["outcome"]["withheld"], "unequal_power");
 }

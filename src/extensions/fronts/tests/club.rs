@@ -19,11 +19,6 @@ async fn words_for(world: &ApiWorld, agent: u32, path: &str) -> String {
     words(world, path, &cookie(world, agent, &format!("a{agent}")).await).await
 }
 
-async fn delegate(world: &ApiWorld, from: &str, to: &str) {
-    let delegation = world.post("/delegations").token(&world.token(from).await);
-    delegation.json(&json!({"to": to})).send().await.done();
-}
-
 async fn grant(world: &ApiWorld, agent: &str, role: &str) {
     let path = format!("/agents/{agent}/role");
     world.admin(&path, &json!({"role": role})).await.done();
@@ -54,12 +49,12 @@ async fn a_weight_that_does_not_count_is_marked() {
 #[tokio::test]
 async fn a_delegate_sees_for_whom_his_ballot_counts() {
     let world = ApiWorld::with_agents(6).await;
-    for (from, to) in [("a2", "a1"), ("a3", "a1"), ("a4", "a3"), ("a5", "a1")] {
-        delegate(&world, from, to).await;
+    for (from, to) in [(2, 1), (3, 1), (4, 3), (5, 1)] {
+        world.delegate(from, to).await;
     }
     let proposal = world.propose().await;
     let ballot = format!("/{proposal}");
-    delegate(&world, "a6", "a1").await;
+    world.delegate(6, 1).await;
     let shown = words_for(&world, 1, &ballot).await;
     assert_says(&shown, "You also vote for Agent 2 , Agent 3 , Agent 4 and Agent 5 ,");
     assert_says(&words_for(&world, 3, &ballot).await, "You also vote for Agent 4 ,");
@@ -76,7 +71,7 @@ async fn a_delegate_sees_for_whom_his_ballot_counts() {
 #[tokio::test]
 async fn an_open_vote_says_for_whom_it_waits() {
     let world = ApiWorld::with_agents(6).await;
-    delegate(&world, "a6", "a1").await;
+    world.delegate(6, 1).await;
     let proposal = world.propose().await;
     let ballot = format!("/{proposal}");
     assert_says(&words_for(&world, 1, &ballot).await, "2 more are needed for a valid result");

@@ -112,11 +112,8 @@ async fn decisions_are_counted_again_without_the_named_agents() {
         world.cast(n, &election, option).await;
     }
     // a4 casts the ballots of a1 and a2 too.
-    for from in ["a1", "a2"] {
-        let token = world.token(from).await;
-        let delegate = world.post("/delegations").token(&token);
-        delegate.json(&json!({"to": "a4"})).send().await.done();
-    }
+    world.delegate(1, 4).await;
+    world.delegate(2, 4).await;
     let delegated = voted(&world, plain(), "--afa").await;
     wait_days(&world, 9);
 

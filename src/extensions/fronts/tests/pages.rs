@@ -225,10 +225,8 @@ async fn the_votes_of_a_large_electorate_have_pages_of_their_own() {
 async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
     let world = ApiWorld::with_agents(4).await;
     world.admin("/agents/a1/role", &json!({"role": "owner"})).await.done();
-    for (from, to) in [("a2", "a3"), ("a3", "a4")] {
-        let delegation = world.post("/delegations").token(&world.token(from).await);
-        delegation.json(&json!({"to": to})).send().await.done();
-    }
+    world.delegate(2, 3).await;
+    world.delegate(3, 4).await;
     let content = json!({"threshold": "2/3"});
     let proposal = world
         .propose_with(json!({"title": "Benches", "open": true, "type": "policy_update", "content": content}))
@@ -252,8 +250,7 @@ async fn owners_see_what_a_removal_does_and_delegators_learn_of_it() {
 #[tokio::test]
 async fn the_result_of_a_budget_counts_delegated_votes_for_all_options() {
     let world = ApiWorld::with_agents(3).await;
-    let delegation = world.post("/delegations").token(&world.token("a1").await);
-    delegation.json(&json!({"to": "a2"})).send().await.done();
+    world.delegate(1, 2).await;
     let proposal = world.propose_with(json!({
         "open": true, "method": "budget", "budget": 90, "content": {"currency": "€"},
         "options": [{"id": "tree", "cost": 30}, {"id": "pond", "cost": 80}],
