@@ -11,7 +11,7 @@ const BASE = '/api/v1/consensus';
 // The longest time for which a node may delay its answer until there is news.
 export const NEWS_S = 10;
 export const PAUSE_S = 0.5;
-const UNDECIDED = ['draft', 'review', 'voting', 'halted', 'escalated'];
+const UNDECIDED = ['draft', 'review', 'voting', 'halted', 'escalated', 'appealed'];
 // A short code has the first five groups of a ballot's code.
 const SHORT_CODE_CHARS = 24;
 // The longest pause before a body is signed again. It doubles with each attempt, up to a second.
@@ -669,7 +669,9 @@ export class BaseClient {
   async #lastDecision(proposal) {
     try {
       const decision = await this.#decision(proposal);
-      return 'next_round' in decision.statement || decision.statement.outcome === 'contested' ? undefined : decision;
+      const { statement } = decision;
+      const isAppealed = statement.outcome === 'approved' && (await this.get(pathOf(proposal, 'results'))).pending;
+      return 'next_round' in statement || statement.outcome === 'contested' || isAppealed ? undefined : decision;
     } catch (error) {
       if (!(error instanceof Refused) || error.code !== 'not_certified') {
         throw error;

@@ -1,7 +1,7 @@
 //! The events that subscribers receive, as server-sent events or over a WebSocket.
 
 use aegis_crypto::{Digest, Kid};
-use aegis_ledger::{AgentId, ErasureNo, EvidenceKind, Name, Outcome, Principal, ProposalNo, Status, VoteId};
+use aegis_ledger::{AgentId, ErasureNo, EvidenceKind, Name, OptionId, Outcome, Principal, ProposalNo, Status, VoteId};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::value::RawValue;
 use utoipa::openapi::{Ref, RefOr, Schema};
@@ -54,6 +54,12 @@ impl EventField for bool {
     }
 }
 
+impl EventField for Option<OptionId> {
+    fn field_schema() -> RefOr<Schema> {
+        <Option<String>>::schema()
+    }
+}
+
 impl EventField for u64 {
     fn field_schema() -> RefOr<Schema> {
         Self::schema()
@@ -68,7 +74,7 @@ impl EventField for Box<ProposalCore> {
 
 /// Declares each type of event with its name in JSON and its fields.
 macro_rules! events {
-    ($(#[doc = $doc:literal] $variant:ident = $name:literal { $($field:ident: $type:ty,)+ })+) => {
+    ($(#[doc = $doc:literal] $variant:ident = $name:literal { $($(#[$meta:meta])* $field:ident: $type:ty,)+ })+) => {
         /// What has happened.
         #[derive(Clone, Debug, Serialize)]
         #[serde(untagged)]
@@ -104,7 +110,7 @@ macro_rules! events {
                     $($name => {
                         #[derive(Deserialize)]
                         struct Fields {
-                            $($field: $type,)+
+                            $($(#[$meta])* $field: $type,)+
                         }
                         let Fields { $($field,)+ } = serde_json::from_str(event)?;
                         Ok(Self::$variant { $($field,)+ })
@@ -127,16 +133,21 @@ events! {
         vote_id: Text<VoteId>,
         voter: AgentId,
     }
-    /// A proposal has a new status.
+    /// A proposal has a new status. `carried_again` is true if an appeal against a carried proposal has failed.
     ProposalUpdated = "proposal_updated" {
         proposal_id: Text<ProposalNo>,
         status: Extensible<Status>,
+        #[serde(default)]
+        carried_again: bool,
     }
-    /// A vote has an outcome.
+    /// A vote has an outcome. `carried` is true if the group has said yes, and `winner` is null unless one option has won.
     ConsensusReached = "consensus_reached" {
         proposal_id: Text<ProposalNo>,
         outcome: Extensible<Outcome>,
         certified: bool,
+        #[serde(default)]
+        carried: bool,
+        winner: Option<OptionId>,
     }
     /// The seats have finished a threshold signature.
     SignatureMade = "signature_made" {

@@ -329,7 +329,7 @@ pub struct ProposalState {
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
     /// Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the
-    /// electors.
+    /// electors. It is false until a committee has certified that, and during an appeal.
     #[serde(default)]
     #[schema(required = true)]
     pub carried: bool,
@@ -516,7 +516,7 @@ pub struct ProposalSubmitted {
     #[schema(value_type = String)]
     pub digest: Digest,
     /// Present if the proposal looks like a change of the cluster but changes nothing, such as the action `QUARANTINE`,
-    /// or if its `consensus_threshold` does not hold in all rounds.
+    /// or if its `metadata` has a setting outside of `aegis`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub warning: Option<String>,
 }

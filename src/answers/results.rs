@@ -39,12 +39,12 @@ pub struct ProposalResults {
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
     /// Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the
-    /// electors.
+    /// electors. It is false until a committee has certified that, and during an appeal.
     #[serde(default)]
     #[schema(required = true)]
     pub carried: bool,
     /// Whether the decision is still to come, even if there is an `outcome`: voting is open, another round follows, or the
-    /// proposal waits for its arbiter or for an administrator who resumes it.
+    /// proposal waits for its certificate, its arbiter, an administrator who resumes it, or the end of an appeal.
     #[serde(default)]
     #[schema(required = true)]
     pub pending: bool,
@@ -152,6 +152,7 @@ impl ProposalResults {
         frozen: &FrozenTerms,
         document: &Document,
         full_result: Option<Box<RawValue>>,
+        certified_from: Option<Ordinal>,
     ) -> Self {
         let order = match (&full_result, frozen.method) {
             (Some(full), Method::Condorcet) => FullResult::order_in(full.get()).expect("a Condorcet result has paths"),
@@ -165,8 +166,8 @@ impl ProposalResults {
         Self {
             proposal_id: Text(view.record.no),
             outcome: outcome.map(Into::into),
-            carried: outcome.is_some_and(|outcome| document.is_carried_by(outcome)),
-            pending: view.is_pending(),
+            carried: view.is_carried(document, certified_from),
+            pending: view.is_pending(certified_from),
             rule: Some(frozen.into()),
             lacking_support: view.lacking_support.map(Into::into),
             requirement: requirement.map(Into::into),

@@ -30,12 +30,14 @@ pub async fn certificate(
     .await
 }
 
-/// Waits for the outcome of a vote, and with a committee for its certificate. Returns false if the time is over first.
+/// Waits for the outcome of a vote, with a committee for its certificate, and for the end of an appeal. Returns
+/// false if the time is over first.
 pub async fn await_decision(client: &Client, proposal: impl Display, timeout: Duration) -> Result<bool, ClientError> {
     let has_committee = client.has_committee(&client.genesis().await?).await?;
     let is_decided = |answer: &NodeAnswer| {
         let results: ProposalResults = answer.read()?;
-        Ok(results.results.status != Status::Voting && (results.certified || !has_committee))
+        let is_open = matches!(results.results.status.known(), Some(Status::Voting | Status::Appealed));
+        Ok(!is_open && (results.certified || !has_committee))
     };
     let is_pending = |answer: &Result<_, _>| matches!(answer.as_ref().map(is_decided), Ok(Ok(false)));
     is_decided(&long_poll(client, &OF_PROPOSAL.of(proposal), timeout, is_pending).await?)

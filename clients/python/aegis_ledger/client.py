@@ -33,7 +33,7 @@ NEWS_S = 10
 PAUSE_S = 0.5
 DAY_S = 86_400
 NOT_APPROVED = ("rejected", "no_quorum", "no_consensus", "expired", "cancelled")
-UNDECIDED = ("draft", "review", "voting", "halted", "escalated")
+UNDECIDED = ("draft", "review", "voting", "halted", "escalated", "appealed")
 # The longest pause before a body is signed once more, at first; it doubles each time, up to a second.
 SIGN_PAUSE_S = 0.05
 # The shortest time for a node to answer.
@@ -172,7 +172,7 @@ class Client:
 
     def wait(self, proposal: str, within_s: float) -> Decision:
         """Waits for the decision on a proposal, and verifies it. An approval can be appealed until
-        `final_after`. The decision has no `document` if the proposal's text was erased."""
+        `final_after`, and the wait goes on during an appeal. The decision has no `document` if the proposal's text was erased."""
         end = time.monotonic() + within_s
         while not (decision := self._last_decision(proposal)):
             if time.monotonic() > end:
@@ -642,7 +642,9 @@ class Client:
                 raise
             return None if self._has_committee() else self._unproved_decision(proposal)
         goes_on = "next_round" in decision.statement or decision.statement["outcome"] == "contested"
-        return None if goes_on else decision
+        is_approved = decision.statement["outcome"] == "approved"
+        is_appealed = is_approved and self.get(_path(proposal, "results"))["pending"]
+        return None if goes_on or is_appealed else decision
 
     def _unproved_decision(self, proposal: str) -> Decision | None:
         if not self.accept_uncertified:

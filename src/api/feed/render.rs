@@ -2,7 +2,7 @@
 
 use aegis_answers::events::{EventDetails, PublishedEvent};
 use aegis_answers::{Text, Time};
-use aegis_ledger::{Archive, ArchiveError, Event, EventKind, query};
+use aegis_ledger::{Archive, ArchiveError, Event, EventKind, Outcome, ProposalNo, query};
 
 use crate::documents::proposal_core;
 
@@ -12,7 +12,7 @@ pub(super) fn render(archive: &dyn Archive, event: &Event) -> Result<String, Arc
         index: event.position.index.0,
         ordinal: event.position.ordinal,
         time: Time(event.time),
-        details: details(archive, event.kind.clone())?,
+        details: details(archive, event)?,
     };
     Ok(on_one_line(serde_json::to_string(&published).expect("events have only text keys")))
 }
@@ -30,8 +30,12 @@ fn on_one_line(mut json: String) -> String {
     json
 }
 
-fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, ArchiveError> {
-    Ok(match kind {
+fn carries(archive: &dyn Archive, no: ProposalNo, outcome: Outcome) -> Result<bool, ArchiveError> {
+    Ok(outcome == Outcome::Approved && query::parsed_document(archive, no)?.is_carried_by(outcome))
+}
+
+fn details(archive: &dyn Archive, event: &Event) -> Result<EventDetails, ArchiveError> {
+    Ok(match event.kind.clone() {
         EventKind::ProposalCreated { proposal, status, .. } => {
             let created = query::proposal(archive, proposal)?
                 .ok_or_else(|| ArchiveError { reason: format!("{proposal} was created but is not on disk") })?;
@@ -42,10 +46,21 @@ fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, Archi
             EventDetails::VoteCast { proposal_id: Text(vote.proposal), vote_id: Text(vote), voter }
         }
         EventKind::ProposalUpdated { proposal, status } => {
-            EventDetails::ProposalUpdated { proposal_id: Text(proposal), status: status.into() }
+            let carried_again =
+                query::ends_appeal(archive, proposal, status)? && carries(archive, proposal, Outcome::Approved)?;
+            EventDetails::ProposalUpdated { proposal_id: Text(proposal), status: status.into(), carried_again }
         }
         EventKind::ConsensusReached { proposal, outcome, certified, .. } => {
-            EventDetails::ConsensusReached { proposal_id: Text(proposal), outcome: outcome.into(), certified }
+            // The event follows the certificate, and nobody can appeal before it.
+            let carried = carries(archive, proposal, outcome)?;
+            let winner = query::winner_at(archive, proposal, event.position.index)?;
+            EventDetails::ConsensusReached {
+                proposal_id: Text(proposal),
+                outcome: outcome.into(),
+                certified,
+                carried,
+                winner,
+            }
         }
         EventKind::EvidenceFound { proposal, agent, kind } => {
             EventDetails::EvidenceFound { proposal_id: Text(proposal), agent_id: agent, kind: kind.into() }

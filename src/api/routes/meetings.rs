@@ -106,10 +106,9 @@ fn summary(archive: &dyn Archive, meeting: &Meeting) -> Result<MeetingSummary, A
 )]
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let (id, consistency) = (id_of(call)?, call.query()?.finish()?);
-    let has_committee = call.service().has_committee().await?;
     let backend = Arc::clone(call.backend());
     call.answer(consistency, move |archive| {
-        let certified_from = has_committee.then(|| query::certified_from(archive, backend.genesis())).transpose()?;
+        let certified_from = query::first_to_certify(archive, backend.genesis())?;
         let record = find(archive, id)?;
         let meeting = &record.meeting;
         let now = clock(archive)?;
@@ -128,7 +127,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             items,
             unnoticed_vote_max_s: meeting.notice.as_ref().map(|_| meeting.time_left_s(now)),
             present: meeting.present,
-            vote: vote.map(|view| current_vote(&view, &record, has_committee && meeting.is_signed, now)),
+            vote: vote.map(|view| current_vote(&view, &record, certified_from.is_some() && meeting.is_signed, now)),
             ended_at: meeting.ended_at.map(Time),
             minutes: meeting.minutes.as_ref().map(|it| MinutesState { digest: it.digest, signers: it.signers.clone() }),
         })

@@ -1,5 +1,7 @@
 //! Proposals: submission and reading.
 
+use std::sync::Arc;
+
 use aegis_answers::bundle::AuthorSignatureAnswer;
 use aegis_answers::proposals::{
     BallotForm, ChoiceRule, Proposal, ProposalList, ProposalState, ProposalSubmitted, ReasonLengths, SECRET_VOTE,
@@ -8,8 +10,8 @@ use aegis_answers::proposals::{
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
-    Archive, ArchiveError, EXTREME_CONFIDENCE_CHARS_MIN, FrozenTerms, JUSTIFICATION_CHARS_MIN, LedgerTime, Method,
-    Outcome, Principal, ProblemCode, ProposalNo, ProposalRecord, ProposalType, Refusal, Status, query,
+    Archive, ArchiveError, EXTREME_CONFIDENCE_CHARS_MIN, FrozenTerms, Genesis, JUSTIFICATION_CHARS_MIN, LedgerTime,
+    Method, Outcome, Principal, ProblemCode, ProposalNo, ProposalRecord, ProposalType, Refusal, Status, query,
 };
 
 use super::submission;
@@ -49,7 +51,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
 ///
 /// Like `POST /proposals` with `open` set to `true` and the method `confidence_weighted`. Both are added to the
 /// document if they are absent. With this method, ballots need a `justification`. There are up to five rounds, and from round 4 on,
-/// more votes for than against are enough, whatever the `consensus_threshold` is. Set `max_rounds` to 3 to prevent that.
+/// more votes for than against are enough. So a proposal with a `consensus_threshold` gets three rounds, unless it has `max_rounds`.
 ///
 /// May be called by an agent or an administrator.
 #[utoipa::path(
@@ -76,6 +78,7 @@ pub(crate) async fn propose(call: &Call) -> HandlerResult {
     params(
         ("status" = inline(Option<schema::StatusFilter>), Query, description = "Only proposals with this status. `active` selects the statuses `draft`, `review` and `voting`."),
         ("outcome" = inline(Option<schema::OutcomeFilter>), Query, description = "Only proposals whose voting ended with this outcome, whatever their status is now"),
+        ("carried" = Option<bool>, Query, description = "With `true`, only proposals that are `carried`, and with `false` only the others. A page can be empty and still have a `next_cursor`."),
         ("type" = inline(Option<schema::TypeFilter>), Query, description = "Only proposals of this type"),
         ("author" = inline(Option<schema::AgentId>), Query, description = "Only proposals by this agent, or by `administrator`"),
         ("name" = Option<String>, Query, description = "Only proposals whose `metadata.name` or `metadata.fingerprint` is this text, or begins with it and a slash. A page can be empty and still have a `next_cursor`."),
@@ -87,7 +90,12 @@ pub(crate) async fn propose(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let filter = filter_of(&mut parameters)?;
+    let mut filter = filter_of(&mut parameters)?;
+    let carried: Option<bool> = parameters.take_parsed("carried", "true or false", |text| text.parse().ok())?;
+    if carried == Some(true) {
+        filter.outcome.get_or_insert(Outcome::Approved);
+    }
+    let backend = Arc::clone(call.backend());
     let name = parameters.take_parsed("name", "a text", |text| Some(text.to_owned()))?;
     let within_s: Option<u64> = parameters.take_parsed("within_s", "a number", |text| text.parse().ok())?;
     let page = parameters.page::<ProposalNo>()?;
@@ -100,9 +108,10 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
                 query::named_proposals(archive, &filter, (name.as_deref(), since), page.after, page.limit)?
             }
         };
-        let list_page =
-            ListPage::fill(found.items, found.next, |view| Ok((view.record.no, proposal_of(archive, &view)?)))?;
-        Ok(ProposalList { proposals: list_page.items, next_cursor: list_page.next_cursor })
+        let render = |view: ProposalView| Ok((view.record.no, proposal_of(archive, backend.genesis(), &view)?));
+        let ListPage { items: mut proposals, next_cursor } = ListPage::fill(found.items, found.next, render)?;
+        proposals.retain(|it| carried.is_none_or(|carried| carried == it.state.carried));
+        Ok(ProposalList { proposals, next_cursor })
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -130,11 +139,14 @@ pub(super) fn author_of(text: &str) -> Option<Principal> {
     }
 }
 
-pub(super) fn proposal_of(archive: &dyn Archive, view: &ProposalView) -> Result<Proposal, ArchiveError> {
-    let carried = match view.record.closed.as_ref().filter(|closed| closed.outcome == Outcome::Approved) {
-        Some(closed) => query::parsed_document(archive, view.record.no)?.is_carried_by(closed.outcome),
-        None => false,
-    };
+pub(super) fn proposal_of(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    view: &ProposalView,
+) -> Result<Proposal, ArchiveError> {
+    let carried = view.record.closed.as_ref().is_some_and(|closed| closed.outcome == Outcome::Approved)
+        && view
+            .is_carried(&query::parsed_document(archive, view.record.no)?, query::first_to_certify(archive, genesis)?);
     Ok(Proposal { core: proposal_core(archive, view, view.record.status)?, state: ProposalState::new(view, carried) })
 }
 
@@ -151,7 +163,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
     let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
-    let mut body = proposal_of(&*view.archive, &proposal)?;
+    let mut body = proposal_of(&*view.archive, call.backend().genesis(), &proposal)?;
     if proposal.is_secret {
         let ignored = query::ignored_delegations(&*view.archive, no)?;
         body.state.ignored_delegations = Some(ignored).filter(|count| *count > 0);

@@ -26,7 +26,7 @@ const READERS_NAMED_MAX: usize = 100;
 ///
 /// The interim result while voting is open, and the final result afterwards. Fractions are truncated to 9 decimals.
 ///
-/// With `wait`, the node answers once there is an `outcome`, and its certificate if the cluster has a committee. If the time is
+/// With `wait`, the node answers once there is an `outcome`, and its certificate if the cluster has a committee, and no appeal is open. If the time is
 /// over first, you get the interim result.
 #[utoipa::path(
     get,
@@ -73,6 +73,7 @@ async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, 
     let round = query::round(&*view.archive, no, proposal.record.round)?;
     let ignored = query::ignored_delegations(&*view.archive, no)?;
     let made_readers = made_readers(&*view.archive, &proposal.record)?;
+    let certified_from = query::first_to_certify(&*view.archive, call.backend().genesis())?;
     let mut full = None;
     if !frozen.options.is_empty() {
         let live = Arc::clone(&call.service().live_results);
@@ -85,7 +86,7 @@ async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, 
         departed: round.map(|round| round.departed).filter(|count| *count > 0),
         made_readers,
         ignored_delegations: Some(ignored).filter(|count| *count > 0),
-        ..ProposalResults::new(&proposal, frozen, &document, full)
+        ..ProposalResults::new(&proposal, frozen, &document, full, certified_from)
     };
     Ok(serde_json::to_vec(&results).expect("answers have only text keys").into())
 }
@@ -102,8 +103,8 @@ async fn await_decision(
         let change = long_poll.subscribe();
         let proposal = query::proposal(&*call.read(consistency).await?.archive, no)?;
         let record = proposal.ok_or_else(|| Refusal::unknown_proposal(no))?.record;
-        let is_pending =
-            record.status == Status::Voting || (!record.is_certified() && call.service().has_committee().await?);
+        let is_pending = matches!(record.status, Status::Voting | Status::Appealed)
+            || (!record.is_certified() && call.service().has_committee().await?);
         if record.frozen.is_none() || !is_pending || !long_poll.wait_for_change(change).await {
             return Ok(());
         }

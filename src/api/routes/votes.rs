@@ -281,6 +281,7 @@ pub(crate) async fn open_of_agent(call: &Call) -> HandlerResult {
     let id = call.agent()?;
     let mut parameters = call.query()?;
     let page = parameters.page::<ProposalNo>()?;
+    let backend = Arc::clone(call.backend());
     let read = move |archive: &dyn Archive| {
         let agent = query::agent(archive, &id)?.ok_or_else(|| Refusal::unknown_agent(&id))?;
         let found = query::open_votes(archive, &agent, page.after, page.limit)?;
@@ -289,7 +290,7 @@ pub(crate) async fn open_of_agent(call: &Call) -> HandlerResult {
             let votes = query::voter_ballots(archive, &id, Some(no), None, VOTES_MAX)?;
             let last = votes.items.into_iter().rfind(|(_, vote)| vote.round == round);
             let vote = last.map(|vote| entry(archive, vote)).transpose()?;
-            let proposal = proposal_of(archive, &proposal)?;
+            let proposal = proposal_of(archive, backend.genesis(), &proposal)?;
             let body = OpenVote { proposal, delegate, vote };
             Ok((no, body))
         })?;

@@ -93,9 +93,10 @@ async fn events_arrive_in_log_order_with_all_members() {
     let common = ["type", "index", "ordinal", "time"];
     let vote = json!({"proposal_id": "prop_1", "vote_id": "vote_1_2", "voter": "a2"});
     assert_eq!(without(&events[3], common), vote);
-    let updated = json!({"proposal_id": "prop_1", "status": "approved"});
+    let updated = json!({"proposal_id": "prop_1", "status": "approved", "carried_again": false});
     assert_eq!(without(&events[4], common), updated);
-    let reached = json!({"proposal_id": "prop_1", "outcome": "approved", "certified": false});
+    let reached =
+        json!({"proposal_id": "prop_1", "outcome": "approved", "certified": false, "carried": true, "winner": null});
     assert_eq!(without(&events[5], common), reached);
 }
 
@@ -115,9 +116,64 @@ async fn consensus_reached_follows_the_certificate() {
     let reached = json!({
         "type": "consensus_reached", "index": world.node.index() - 1, "ordinal": 0,
         "time": later[0]["time"], "proposal_id": proposal, "outcome": "approved",
-        "certified": true,
+        "certified": true, "carried": true, "winner": null,
     });
     assert_eq!(later[0], reached);
+}
+
+/// Returns `carried` and `pending`, after checking that the results, the proposal and the lists agree.
+async fn state_of(world: &ApiWorld, proposal: &str) -> (bool, bool) {
+    let results = world.read(&format!("/proposals/{proposal}/results")).await;
+    let carried = results["carried"].as_bool().unwrap();
+    assert_eq!(world.read(&format!("/proposals/{proposal}")).await["carried"], carried);
+    for asked in [true, false] {
+        let list = world.read(&format!("/proposals?carried={asked}")).await;
+        let is_listed = list["proposals"].as_array().unwrap().iter().any(|it| it["proposal_id"] == proposal);
+        assert_eq!(is_listed, asked == carried);
+    }
+    (carried, results["pending"].as_bool().unwrap())
+}
+
+#[tokio::test]
+async fn a_proposal_is_not_carried_before_its_certificate() {
+    let world = ApiWorld::with_committee(4, 1).await;
+    let proposal = world.propose().await;
+    world.approve(&proposal, 1).await;
+    assert_eq!(state_of(&world, &proposal).await, (false, true));
+    world.certify(1);
+    assert_eq!(state_of(&world, &proposal).await, (true, false));
+}
+
+#[tokio::test]
+async fn an_author_who_votes_alone_carries_nothing() {
+    let world = ApiWorld::with_agents(8).await;
+    let proposal = world.propose_with(json!({"electorate": ["a1"], "open": true})).await;
+    let mut subscriber = TestSubscriber::new(&world, "").await;
+    world.cast(1, &proposal, "for").await;
+    let reached = &subscriber.events(3).await[2];
+    assert_eq!((&reached["outcome"], &reached["carried"]), (&json!("approved"), &json!(false)));
+    assert_eq!(state_of(&world, &proposal).await, (false, false));
+}
+
+#[tokio::test]
+async fn a_proposal_is_not_carried_during_an_appeal_and_again_after_it() {
+    let world = ApiWorld::with_agents(3).await;
+    let proposal = world.propose().await;
+    for n in 1..=3 {
+        world.cast(n, &proposal, "for").await;
+    }
+    assert_eq!(state_of(&world, &proposal).await, (true, false));
+    let mut subscriber = TestSubscriber::new(&world, "").await;
+    let act = aegis_ledger::acts::Appeal { proposal: proposal.parse().unwrap(), grounds: "unheard".to_owned() };
+    let appeal = world.signed(1, act, json!({"grounds": "unheard"}));
+    world.post(&format!("/proposals/{proposal}/appeals")).json(&appeal).send().await.ok(200);
+    assert_eq!(state_of(&world, &proposal).await, (false, true));
+    let dismissal = json!({"revote": false, "reason": "they were heard"});
+    world.admin(&format!("/appeals/{proposal}/decision"), &dismissal).await.ok(200);
+    assert_eq!(state_of(&world, &proposal).await, (true, false));
+    let events = subscriber.events(2).await;
+    let updates = Vec::from_iter(events.iter().map(|it| json!([it["status"], it["carried_again"]])));
+    assert_eq!(updates, [json!(["appealed", false]), json!(["implementation", true])]);
 }
 
 /// A world in which two agents have decided three proposals. Each proposal has 5 events, so there are 15.

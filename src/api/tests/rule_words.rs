@@ -255,7 +255,7 @@ fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
         assert_eq!(world.result(no)["rules"]["tally_version"], if is_changed { "11" } else { "8" }, "{groups:?}");
         if outcome != Outcome::NoQuorum {
             let document = query::parsed_document(&world.tables, no).unwrap();
-            let said = support(&ProposalResults::new(&view, &frozen, &document, None)).unwrap().to_string();
+            let said = support(&ProposalResults::new(&view, &frozen, &document, None, None)).unwrap().to_string();
             assert!(
                 said.starts_with(&format!("{favour} of the {present} present voted for it; {} ", present / 2 + 1)),
                 "{said}"

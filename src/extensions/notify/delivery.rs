@@ -50,6 +50,20 @@ pub(crate) enum DeliveryVerdict {
 
 pub(crate) trait WebhookReceiver: Sync {
     fn send(&self, message: &WebhookMessage) -> impl Future<Output = DeliveryVerdict> + Send;
+
+    /// Sends all messages of an event. Returns the first that was not accepted, or else the last.
+    fn send_all<'e>(&self, event: &'e WebhookEvent) -> impl Future<Output = (&'e str, DeliveryVerdict)> + Send {
+        async move {
+            let mut result = ("", DeliveryVerdict::Taken);
+            for message in &event.messages {
+                let verdict = self.send(message).await;
+                if result.1 == DeliveryVerdict::Taken {
+                    result = (&message.id, verdict);
+                }
+            }
+            result
+        }
+    }
 }
 
 /// The events of a cluster.
@@ -156,8 +170,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
                     DeliveryOutcome::Next
                 }
                 told = self.events.next() => {
-                    let event = self.read(&told?)?;
-                    let wanted = event.filter(|event| self.job.kinds.contains(&event.kind));
+                    let wanted = self.read(&told?)?;
                     unwanted += 1;
                     let outcome = match &wanted {
                         Some(event) => self.send_in_turn(event).await?,
@@ -178,19 +191,28 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
     }
 
     fn read(&self, told: &FollowedEvent) -> Result<Option<WebhookEvent>, NotifyError> {
-        WebhookEvent::of(told, self.job.cluster).map_err(NotifyError::Event)
+        WebhookEvent::of(told, self.job.cluster, self.job.kinds).map_err(NotifyError::Event)
     }
 
-    /// Repeats an event until the receiver accepts it or the event is set aside.
     async fn send_in_turn(&mut self, event: &WebhookEvent) -> Result<DeliveryOutcome, NotifyError> {
-        let id = &event.message.id;
+        for message in &event.messages {
+            if self.repeat(event, message).await? == DeliveryOutcome::End {
+                return Ok(DeliveryOutcome::End);
+            }
+        }
+        Ok(DeliveryOutcome::Next)
+    }
+
+    /// Repeats a message until the receiver accepts it or its event is set aside.
+    async fn repeat(&mut self, event: &WebhookEvent, message: &WebhookMessage) -> Result<DeliveryOutcome, NotifyError> {
+        let id = &message.id;
         let age = event.time.map(|time| Timestamp::now().duration_since(time));
         let age = age.and_then(|age| Duration::try_from(age).ok());
         let _overdue = age.filter(|age| *age > EVENT_AGE_MAX).map(|age| self.job.task.overdue(age));
         let (mut attempts, mut refusals) = (0, 0);
         loop {
             attempts += 1;
-            let (reason, asked) = match self.receiver.send(&event.message).await {
+            let (reason, asked) = match self.receiver.send(message).await {
                 DeliveryVerdict::Taken => {
                     if attempts > 1 {
                         self.say(format!("{id} was accepted")).await?;
@@ -203,7 +225,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
                 DeliveryVerdict::Refused(reason, asked) => {
                     refusals += 1;
                     if refusals >= REFUSALS_MAX && self.aside.len() < self.aside_max {
-                        return self.set_aside(event, &reason).await;
+                        return self.set_aside(event, id, &reason).await;
                     }
                     (reason, asked)
                 }
@@ -218,11 +240,15 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
         }
     }
 
-    async fn set_aside(&mut self, event: &WebhookEvent, reason: &str) -> Result<DeliveryOutcome, NotifyError> {
+    async fn set_aside(
+        &mut self,
+        event: &WebhookEvent,
+        id: &str,
+        reason: &str,
+    ) -> Result<DeliveryOutcome, NotifyError> {
         self.job.records.set_aside(event.at, reason)?;
         let at = Instant::now() + pause_for(1, ASIDE_PAUSES.0, ASIDE_PAUSES.1, None);
         self.aside.insert(event.at, DeferredEvent { refusals: 1, at });
-        let id = &event.message.id;
         let note = format!(
             "{id} is set aside, and sent again later: {reason}; `aegis notify resend {}` sends it now",
             self.job.name
@@ -240,13 +266,14 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             return self.settle(place);
         };
         let (first, longest) = ASIDE_PAUSES;
-        match self.receiver.send(&event.message).await {
+        let (id, verdict) = self.receiver.send_all(&event).await;
+        match verdict {
             DeliveryVerdict::Taken => {
-                self.say(format!("{} was accepted", event.message.id)).await?;
+                self.say(format!("{id} was accepted")).await?;
                 self.record_acceptance();
                 self.settle(place)
             }
-            DeliveryVerdict::Ended => self.end(&event.message.id).await,
+            DeliveryVerdict::Ended => self.end(id).await,
             DeliveryVerdict::Away(_, asked) => {
                 self.job.task.record(&mut self.setback, true);
                 let at = Instant::now() + pause_for(1, first, longest, asked);

@@ -104,7 +104,7 @@ pub(crate) fn local_time(time: Timestamp) -> Text {
 pub(crate) fn opened(told: &FollowedEvent) -> Option<String> {
     let (id, status) = match events::details(told).ok()? {
         EventDetails::ProposalCreated { proposal } => (proposal.proposal_id, proposal.status),
-        EventDetails::ProposalUpdated { proposal_id, status } => (proposal_id, status),
+        EventDetails::ProposalUpdated { proposal_id, status, .. } => (proposal_id, status),
         _ => return None,
     };
     (status == Status::Voting).then(|| id.to_string())

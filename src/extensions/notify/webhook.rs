@@ -1,5 +1,6 @@
 //! Sends signed event messages to a webhook, and interprets its answers.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -15,7 +16,7 @@ use crate::cluster::NotifyingCluster;
 use crate::config::{NotifyConfig, Webhook};
 use crate::delivery::{Delivery, DeliveryJob, DeliveryVerdict, EventSource as _, FollowedCluster, WebhookReceiver};
 use crate::error::NotifyError;
-use crate::message::{WebhookEvent, WebhookMessage};
+use crate::message::{Kind, WebhookEvent, WebhookMessage};
 use crate::notes::Notes;
 use crate::outbound;
 use crate::records::WebhookRecords;
@@ -131,24 +132,24 @@ impl WebhookSubscription {
         delivery.run().await
     }
 
-    /// Sends the event at a position once more. Returns the id of its message.
+    /// Sends the event at a position once more. Returns the id of its last message.
     pub async fn resend(
         &self,
         client: &Client,
         cluster: &NotifyingCluster,
         place: EventPosition,
     ) -> Result<String, NotifyError> {
-        let event = find(client, cluster, place).await?;
-        let message = event.ok_or(NotifyError::NoEvent(place))?.message;
-        let reason = match self.send(&message).await {
+        let event = find(client, cluster, place, &self.webhook.events).await?.ok_or(NotifyError::NoEvent(place))?;
+        let (id, verdict) = self.send_all(&event).await;
+        let reason = match verdict {
             DeliveryVerdict::Taken => {
                 self.records.settle(place)?;
-                return Ok(message.id);
+                return Ok(id.to_owned());
             }
             DeliveryVerdict::Ended => "it answers 410 Gone".to_owned(),
             DeliveryVerdict::Away(reason, _) | DeliveryVerdict::Refused(reason, _) => reason,
         };
-        Err(NotifyError::NotAccepted { id: message.id, reason })
+        Err(NotifyError::NotAccepted { id: id.to_owned(), reason })
     }
 
     async fn post(&self, message: &WebhookMessage) -> reqwest::Result<Response> {
@@ -196,12 +197,13 @@ async fn find(
     client: &Client,
     cluster: &NotifyingCluster,
     place: EventPosition,
+    wanted: &BTreeSet<Kind>,
 ) -> Result<Option<WebhookEvent>, NotifyError> {
     if place >= follow::now(client).await? {
         return Ok(None);
     }
     match FollowedCluster::new(client, place).at(place).await? {
-        Some(found) => WebhookEvent::of(&found, cluster).map_err(NotifyError::Event),
+        Some(found) => WebhookEvent::of(&found, cluster, wanted).map_err(NotifyError::Event),
         None => Ok(None),
     }
 }

@@ -54,7 +54,7 @@ use crate::tables::{
     last_number,
 };
 use crate::types::{
-    AgentId, AgentNo, CountingSettings, ErasureNo, OptionId, Ordinal, Outcome, Ppb, Principal, ProposalNo,
+    AgentId, AgentNo, CountingSettings, ErasureNo, LogIndex, OptionId, Ordinal, Outcome, Ppb, Principal, ProposalNo,
     ProposalType, Status, TokenNo, VoteId, without_salt,
 };
 use rows::Rows;
@@ -75,9 +75,9 @@ pub use crate::tiers::{earlier_amount, tiers};
 pub use approval_rules::{approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event};
 pub use approvals::{ApprovalStatus, ApprovalView, approval};
 pub use certified::{
-    certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of, first_uncertified,
-    founded_since, has_certificate, is_certified, newest_certified, newest_committee, omissions, ruling, statement,
-    uncertified, waiting,
+    certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of, first_to_certify,
+    first_uncertified, founded_since, has_certificate, is_certified, newest_certified, newest_committee, omissions,
+    ruling, statement, uncertified, waiting,
 };
 pub use closed_vote::{ClosedVote, CountResult};
 pub use counted::{BallotTree, CountedBallot, counted_ballot};
@@ -91,7 +91,7 @@ pub use events::{EventsPage, event_number, events, events_for};
 pub use first_ballot::is_first_ballot;
 pub use governance::{
     KeyedPage, appeal, appellants, author_signature, delegations, delegations_to_former_members, detected,
-    effectiveness, policies, settings,
+    effectiveness, ends_appeal, policies, settings,
 };
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use invitations::{invitations, invitations_of};
@@ -204,15 +204,25 @@ impl ProposalView {
         self.record.closed.as_ref()?.winner.as_ref()
     }
 
-    /// Returns true if the decision is still to come: voting is open or goes on, or waits for an arbiter or an administrator.
-    pub fn is_pending(&self) -> bool {
+    /// Returns true if the decision is still to come: voting is open or goes on, or the result waits for its certificate, an
+    /// arbiter, an administrator or the end of an appeal. `certified_from` comes from [`first_to_certify`].
+    pub fn is_pending(&self, certified_from: Option<Ordinal>) -> bool {
         let (record, rules) = (&self.record, self.record.rules());
         record.closed.as_ref().is_none_or(|closed| {
             let is_repeated = record.next_at.is_some() && record.status == Status::Cancelled;
             is_repeated
+                || record.status == Status::Appealed
+                || certified_from.is_some_and(|first| record.awaits_certificate(first))
                 || matches!(closed.outcome, Outcome::Sealed | Outcome::Halted | Outcome::Escalated)
                 || rules.is_some_and(|rules| closed.outcome.is_followed(&rules))
         })
+    }
+
+    /// Returns true if a program may act on the proposal: the group has said yes, and nothing is pending.
+    pub fn is_carried(&self, document: &crate::Document, certified_from: Option<Ordinal>) -> bool {
+        self.record.closed.as_ref().is_some_and(|closed| document.is_carried_by(closed.outcome))
+            && self.record.status != Status::Cancelled
+            && !self.is_pending(certified_from)
     }
 
     /// The share of electors who have voted, regardless of their voting power.
@@ -282,6 +292,24 @@ fn lacking_support(archive: &dyn Archive, record: &ProposalRecord) -> Result<Opt
 }
 
 /// Returns the winners, and the options for a run-off.
+/// Returns the option that had won a proposal by the log entry `index`, even if the electors have voted again since.
+pub fn winner_at(archive: &dyn Archive, no: ProposalNo, index: LogIndex) -> Result<Option<OptionId>, ArchiveError> {
+    let last = ProposalRecord::read(archive, no)?.and_then(|record| record.closed);
+    if let Some(closed) = last.filter(|closed| closed.index <= index) {
+        return Ok(closed.winner);
+    }
+    for (_, round) in rounds(archive, no, None, usize::MAX)?.items.into_iter().rev() {
+        if ClosingRecord::read(archive, round.closing)?.is_some_and(|closing| closing.index <= index) {
+            let result = archive.get(Table::Results, &key::number(round.closing.0))?;
+            let winner = result.map(|result| FullResult::kept(result).winner()).transpose();
+            return winner
+                .map(Option::flatten)
+                .map_err(|error| ArchiveError { reason: format!("the result of {no}: {error}") });
+        }
+    }
+    Ok(None)
+}
+
 fn winners(archive: &dyn Archive, record: &ProposalRecord) -> Result<(Winners<OptionId>, Vec<OptionId>), ArchiveError> {
     let frozen = record.frozen.as_ref();
     let has_options = frozen.is_some_and(|frozen| !frozen.options.is_empty());

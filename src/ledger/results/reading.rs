@@ -133,6 +133,11 @@ impl FullResult {
         Ok(winners)
     }
 
+    /// Returns the option that has won a single seat. Fails if the result is damaged.
+    pub(crate) fn winner(&self) -> serde_json::Result<Option<OptionId>> {
+        Ok(ResultFields::<IgnoredAny>::read(self.as_canonical())?.winner)
+    }
+
     /// Returns the winners and the tied options of a full result. With one seat, `elected` is the winner.
     /// Fails if the text is not a full result.
     pub fn winners_in(json: &str) -> serde_json::Result<Winners<OptionId>> {

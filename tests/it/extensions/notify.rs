@@ -168,7 +168,8 @@ impl NotifySetup {
 /// repeated.
 fn in_order(received: &[Value]) -> BTreeMap<(u64, u64), Value> {
     let mut told = BTreeMap::new();
-    for event in received {
+    // The second message of an event has the position of the first.
+    for event in received.iter().filter(|event| !event["id"].as_str().unwrap().ends_with("_2")) {
         let (id, data) = (event["id"].as_str().unwrap(), &event["data"]);
         let place = (data["index"].as_u64().unwrap(), data["ordinal"].as_u64().unwrap());
         let cluster = &event["cluster_id"].as_str().unwrap()[..16];

@@ -61,7 +61,8 @@ impl ModelAgent {
         loop {
             let answer = self.client.results(&awaited.id).await?;
             let is_open = answer.results.status.known().is_some_and(Status::is_active);
-            let is_decided = answer.certified || (!has_committee && !is_open);
+            let is_decided =
+                answer.results.status != Status::Appealed && (answer.certified || (!has_committee && !is_open));
             let has_time = is_decided || timeout_at(end, news.next()).await.is_ok();
             if is_decided || !has_time {
                 let results: Value = answer.raw.read()?;

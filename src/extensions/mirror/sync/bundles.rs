@@ -375,9 +375,9 @@ fn describe(proven: &ProvenBundle) -> Result<(String, ProvenResult), IntakeError
     let full = RawValue::from_string(proven.result().as_canonical().to_owned()).map_err(|error| malformed(&error))?;
     let results = view.record.frozen.as_ref().map(|frozen| {
         let full = (!frozen.options.is_empty()).then_some(full);
-        ProposalResults::new(&view, frozen, &document, full)
+        ProposalResults::new(&view, frozen, &document, full, None)
     });
-    let state = ProposalState::new(&view, document.is_carried_by(proven.decision().statement.outcome));
+    let state = ProposalState::new(&view, view.is_carried(&document, None));
     let result = ProvenResult { document: proven.document().to_owned(), state, results };
     Ok((document.title, result))
 }

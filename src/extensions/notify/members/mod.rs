@@ -203,7 +203,7 @@ impl MemberNotifier {
                 }
             }
             // A report can be due once a decision is final.
-            Ok(EventDetails::ProposalUpdated { proposal_id, status }) if status != Status::Voting => {
+            Ok(EventDetails::ProposalUpdated { proposal_id, status, .. }) if status != Status::Voting => {
                 let id = proposal_id.to_string();
                 return Ok(self.records.has_vote(&id).then_some(id));
             }

@@ -38,6 +38,11 @@ pub fn certified_from(archive: &dyn Archive, genesis: &Genesis) -> Result<Ordina
     epochs::certified_from(archive, genesis.trust())
 }
 
+/// Like [`certified_from`], but returns `None` if the cluster has no committee.
+pub fn first_to_certify(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<Ordinal>, ArchiveError> {
+    newest_committee(archive, genesis)?.map(|_| certified_from(archive, genesis)).transpose()
+}
+
 /// Returns the number of the first closing without a certificate, which may not have happened yet.
 pub fn first_uncertified(archive: &dyn Archive) -> Result<Ordinal, ArchiveError> {
     crate::entry::founding::first_uncertified(archive)

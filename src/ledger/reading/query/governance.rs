@@ -5,7 +5,7 @@ use super::rows::{Page, Rows};
 use crate::detection::{DetectionCounts, JudgementRecord};
 use crate::memory::{DelegationRecord, Policies};
 use crate::tables::{AppealRecord, AuthorSignature, ProposalRecord, Record, SettingRecord, Transaction, key};
-use crate::types::{AgentId, LedgerTime, Name};
+use crate::types::{AgentId, LedgerTime, Name, Status};
 use crate::{Archive, ArchiveError, EffectivenessRecord, ProposalNo, Table};
 
 pub fn policies(archive: &dyn Archive) -> Result<Policies, ArchiveError> {
@@ -73,6 +73,18 @@ pub fn detected(archive: &dyn Archive) -> Result<DetectionCounts, ArchiveError> 
 
 pub fn appeal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<AppealRecord>, ArchiveError> {
     AppealRecord::read(archive, no)
+}
+
+/// Returns true if an appeal has failed when the proposal got this status.
+pub fn ends_appeal(archive: &dyn Archive, no: ProposalNo, status: Status) -> Result<bool, ArchiveError> {
+    if !matches!(status, Status::Implementation | Status::Monitoring) {
+        return Ok(false);
+    }
+    let (Some(appeal), Some(record)) = (AppealRecord::read(archive, no)?, ProposalRecord::read(archive, no)?) else {
+        return Ok(false);
+    };
+    let was_executed = appeal.appellants.first().zip(record.executed_at).is_some_and(|(first, at)| at <= first.at);
+    Ok(!record.is_second && was_executed == (status == Status::Monitoring))
 }
 
 /// Returns the number of all appellants, and while their appeal is pending the number with which the electors vote again.
