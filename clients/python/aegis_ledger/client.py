@@ -172,7 +172,8 @@ class Client:
 
     def wait(self, proposal: str, within_s: float) -> Decision:
         """Waits for the decision on a proposal, and verifies it. An approval can be appealed until
-        `final_after`, and the wait goes on during an appeal. The decision has no `document` if the proposal's text was erased."""
+        `final_after`, and the wait goes on during an appeal. The decision has no `document` if the proposal's
+        text was erased."""
         end = time.monotonic() + within_s
         while not (decision := self._last_decision(proposal)):
             if time.monotonic() > end:
@@ -280,8 +281,8 @@ class Client:
         If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
 
         With the method `confidence_weighted`, the node may ask for a `consensus_threshold` and `max_rounds` that
-        keep the threshold in every round. This adds them, unless the document has them. If its amount is in a tier,
-        this adds the `category` and the setting `absent` that the tier needs, unless the document has them.
+        keep the threshold in every round. This adds them, unless the document has them. If its amount is in a
+        tier, this adds the `category` and the setting `absent` that the tier needs, unless the document has them.
         """
         given = {
             "seats": seats, "choose": choose, "complete": complete, "tie": tie, "threshold": threshold,
@@ -820,7 +821,7 @@ def submit_completed(text: str, submit: Callable[[str], str]) -> Asked:
 
 
 def _with_needs(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Adds the fields that a document lacks. A node may name a threshold only where the ledger refuses a low one."""
+    """Adds the fields that a document lacks. A node may name a threshold only where a low one is refused."""
     is_protected = document.get("category") not in (None, "standard")
     fields = ("max_rounds", "consensus_threshold") if is_protected else ("max_rounds",)
     return {**document, **{it: needs[it] for it in fields if it in needs and document.get(it) is None}}
