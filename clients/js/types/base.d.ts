@@ -144,8 +144,8 @@ export class BaseClient {
      * If `metadata.aegis.time_zone` is a name, like `Europe/Berlin`, this adds the zone's offsets.
      *
      * With the method `confidence_weighted`, the node may ask for a `consensus_threshold` and `max_rounds` that keep the
-     * threshold in every round. If the amount is in a tier, it may ask for a `category` and the setting `absent`. This adds
-     * them, unless the document has them or `exact` is set.
+     * threshold in every round. This adds them, unless the document has them. If the amount is in a tier, this adds the
+     * `category` and the setting `absent` that the tier needs, unless the document has them or `exact` is set.
      * @param {Members} document
      * @param {{ name?: string, secret?: boolean, exact?: boolean, expect?: string, reviewInS?: number } & Counting} [options]
      * @returns {Promise<string>}
