@@ -141,7 +141,7 @@ fn imported_options_are_shown_with_their_names() {
             {"heads": "3", "power": "3000000000"}]},
         "rules": {"budget": "0", "options": [{"id": "a", "cost": "0"}, {"id": "b", "cost": "0"}]},
     });
-    let changes = json!({"method": "approval", "winner": "b", "full_result": full,
+    let changes = json!({"method": "approval", "winner": "b", "full_result": full, "requirement": null,
         "results": {"breakdown": {"for": 0, "abstain": 1}}});
     let text = text(&json!({"options": ["b", "a"], "content": {"alternatives": ["花子", "Zoë"]}}));
     let shown = counted(results(&changes), text).render(now());
