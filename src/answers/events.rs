@@ -257,7 +257,7 @@ mod tests {
         for (name, details) in [
             ("proposal_created", proposal.as_str()),
             ("vote_cast", r#","proposal_id":"prop_1","vote_id":"vote_1_1","voter":"ada""#),
-            ("proposal_updated", r#","proposal_id":"prop_1","status":"paused""#),
+            ("proposal_updated", r#","proposal_id":"prop_1","status":"paused","carried_again":false"#),
             ("of_a_newer_node", ""),
         ] {
             let json = format!(r#"{{"type":"{name}",{place}{details}}}"#);
