@@ -168,6 +168,10 @@ impl Problem {
         Self::new(ProblemCode::Unauthenticated, detail).with_challenge()
     }
 
+    pub(crate) fn signature_required(detail: String) -> Self {
+        Self::new(ProblemCode::SignatureRequired, detail).with_challenge()
+    }
+
     pub fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(ProblemCode::Forbidden, detail)
     }

@@ -9,7 +9,7 @@ use aegis_ledger::{
 };
 
 use super::keys::{bad_signature, parse};
-use super::orders::verify_order;
+use super::orders::{check_token_is_enough, verify_order};
 use super::tokens::{AdministratorToken, TokenBearer};
 use crate::problem::Problem;
 
@@ -61,7 +61,9 @@ impl CallerCheck {
                 bearer.role() == TokenRole::Operator && entry.principal == Principal::System
             }
             (Command::Propose { signature: Some(_), .. } | Command::Cast(_), _) => false,
-            (_, Ok(TokenBearer::Principal(principal, _))) => principal == entry.principal,
+            (command, Ok(TokenBearer::Principal(principal, _))) => {
+                principal == entry.principal && check_token_is_enough(&principal, command).is_ok()
+            }
             _ => false,
         }
     }
@@ -81,6 +83,9 @@ impl CallerCheck {
             Command::Signed { order, statement } => (order.clone(), &**statement),
             &Command::Step { proposal, step } => (Ordered::Step { proposal, step }, credential),
             Command::Act(act) => (Ordered::Act(act.clone()), credential),
+            Command::ReplaceKey { agent, key, attestation: None, proof: None } => {
+                (Ordered::ReplaceKey { agent: agent.clone(), key: *key }, credential)
+            }
             _ => return Err(Problem::forbidden("the command has no signed form")),
         };
         let checked = CheckedOrder::parse(statement)?;

@@ -3,8 +3,8 @@
 
 use aegis_crypto::Signatures;
 use aegis_ledger::{
-    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Principal, ProblemCode, Receipt,
-    Refusal, Refused, RequestKey, query, refusing_key,
+    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Principal, Receipt, Refusal,
+    Refused, RequestKey, query, refusing_key,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature, check_jti};
@@ -111,8 +111,7 @@ impl Service {
 /// Owners can issue the tokens of their members, so an agent's token never speaks for that agent.
 pub(crate) fn check_token_is_enough(holder: &Principal, command: &Command) -> Result<(), Problem> {
     match (holder, command.must_be_signed()) {
-        (Principal::Agent(agent), Some(declared)) if declared.speaks_for_agent() => Err(Problem::new(
-            ProblemCode::SignatureRequired,
+        (Principal::Agent(agent), Some(declared)) if declared.speaks_for_agent() => Err(Problem::signature_required(
             format!("a token is not enough for `{}`; sign the command with a key of {agent}", command.kind()),
         )),
         _ => Ok(()),

@@ -375,11 +375,12 @@ async fn a_report_must_match_its_statement() {
 #[tokio::test]
 async fn without_a_committee_a_token_is_enough() {
     let world = ApiWorld::with_agents(4).await;
-    for given in [TestOrder::removal(), TestOrder::new_key(), TestOrder::report()] {
+    for given in [TestOrder::removal(), TestOrder::report()] {
         let reply = given.by(&world, "administrator", ADMINISTRATOR).await;
         let detail = reply.problem(422, "invalid_field");
         assert!(detail.contains("`signature`"), "{detail}");
         given.unsigned(&world, ADMIN).await;
     }
+    TestOrder::new_key().unsigned(&world, ADMIN).await.ok(201);
     assert_eq!(world.read("/agents/a2").await["status"], "removed");
 }
