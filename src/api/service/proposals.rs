@@ -3,8 +3,8 @@
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Typ};
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Command, Document, Entry, LogIndex, Policy, Principal, Receipt, Refusal,
-    RequestKey, ThresholdNeeds, query,
+    AgentId, Archive, ArchiveError, Command, Document, Entry, LogIndex, Policy, Principal, Receipt, Record as _,
+    Refusal, RequestKey, SpaceRecord, ThresholdNeeds, query,
 };
 
 use super::keys::{ClaimedSigner, bad_signature, check_jti, parse};
@@ -125,11 +125,12 @@ impl Service {
     }
 }
 
-/// The author's own space counts, so an answer shows no policy of another one.
+/// For an agent, its own space counts, so an answer shows no policy of another one.
 fn policy_of(archive: &dyn Archive, author: &Principal, document: &Document) -> Result<Policy, ArchiveError> {
-    let space = match author {
-        Principal::Agent(author) => query::space_of_agent(archive, author)?,
-        _ => None,
+    let space = match (author, &document.space) {
+        (Principal::Agent(author), _) => query::space_of_agent(archive, author)?,
+        (_, Some(space)) => SpaceRecord::read(archive, space)?,
+        (_, None) => None,
     };
     Ok(query::policies(archive)?.chosen(space.as_ref(), document.category).clone())
 }

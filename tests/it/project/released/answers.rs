@@ -36,6 +36,8 @@ pub const TIME: &[AllowedChange] = &[
             "proposals/**/winner",
         ],
     ),
+    // Less time is left until the end of a meeting.
+    (AllowedDifference::From(Value::is_u64), &["meetings/**/unnoticed_vote_max_s"]),
     // A closed vote adds a round, and a decision.
     (AllowedDifference::Appended, &["proposals/**/rounds"]),
     // The newest decision is the first in its list.

@@ -23,7 +23,7 @@ async fn a_node_with_empty_tables_replays_the_log_of_each_release() {
     for release in Release::all() {
         let mut released = ReleasedCluster::start(release).await;
         let (id, ip) = ("5", released.cluster.ip(5).to_string());
-        assert_eq!(released.cluster.add_node_with(&["--port", "8003"]), 5);
+        released.run(&["init", "--add-node", "--dir", ".", "--id", id, "--host", &ip, "--port", "8003"]);
         released.cluster.start_with(5, released.clock.rule());
         let (peers, api) = (format!("{ip}:8004"), format!("{ip}:8003"));
         released.run(&[
