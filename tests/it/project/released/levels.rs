@@ -22,21 +22,19 @@ async fn a_node_with_empty_tables_replays_the_log_of_each_release() {
     aegis_testkit::needs!("faketime", "xz");
     for release in Release::all() {
         let mut released = ReleasedCluster::start(release).await;
-        let (id, ip) = ("5", released.cluster.ip(5).to_string());
-        released.run(&["init", "--add-node", "--dir", ".", "--id", id, "--host", &ip, "--port", "8003"]);
+        let tell = |released: &ReleasedCluster, words: &[&str], id: u64| {
+            let ip = released.cluster.ip(id);
+            let (peers, api) = (format!("{ip}:8004"), format!("{ip}:8003"));
+            released.run(&[words, &[&id.to_string(), "--peer-address", &peers, "--api-address", &api]].concat());
+        };
+        // A new node finds the others at the addresses in the log.
+        for id in released.cluster.ids() {
+            tell(&released, &["cluster", "move"], id);
+        }
+        let ip = released.cluster.ip(5).to_string();
+        released.run(&["init", "--add-node", "--dir", ".", "--id", "5", "--host", &ip, "--port", "8003"]);
         released.cluster.start_with(5, released.clock.rule());
-        let (peers, api) = (format!("{ip}:8004"), format!("{ip}:8003"));
-        released.run(&[
-            "cluster",
-            "add-learner",
-            id,
-            "--name",
-            "node-5",
-            "--peer-address",
-            &peers,
-            "--api-address",
-            &api,
-        ]);
+        tell(&released, &["cluster", "add-learner", "--name", "node-5"], 5);
         released.cluster.node_ready(5).await;
         released.caught_up().await;
         released.same_chain().await;
