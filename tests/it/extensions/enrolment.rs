@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 
 use crate::extensions::examples::Dev;
 use crate::extensions::pages::{completes, journey};
-use crate::support::cluster::{Cluster, bin, eventually};
+use crate::support::cluster::{Cluster, bin};
 use crate::support::files::project;
 
 /// A server process that prints its URL in its first line.

@@ -6,7 +6,7 @@ use aegis_crypto::Jwk;
 use aegis_testkit::secret;
 use serde_json::Value;
 
-use crate::support::cluster::{Cluster, aegis_ok, eventually};
+use crate::support::cluster::{Cluster, aegis_ok};
 
 /// One node with a seat, and the group `ops` of three agents.
 async fn cluster_with_group() -> Cluster {
