@@ -17,7 +17,7 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
 use aegis_api::level_alarm;
 use aegis_drafting::Drafting;
-use aegis_ledger::{Genesis, LedgerTime, Level, query};
+use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_locks::Mutex;
 use aegis_peers::Peers;
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
@@ -147,8 +147,7 @@ impl NodeAlarms {
         let status = self.raft.status();
         // The error can be ignored here, since a node stops if its store cannot be read.
         let core = query::core(&self.store.view()).ok()?;
-        let is_new = core.level == Level::One && core.proposals == 0;
-        level_alarm(core.level).filter(|_| !is_new && status.applied_index >= status.committed_index)
+        level_alarm(core.level).filter(|_| core.audit_entries > 0 && status.applied_index >= status.committed_index)
     }
 
     fn seat_alarms(&self) -> Vec<Alarm> {
