@@ -9,9 +9,11 @@ name: aegis
 x-node: &node
   image: aegis
   restart: unless-stopped
-  # Clients on this machine and Prometheus use plain HTTP. The ports are published only on the loopback interface.
+  # Clients on this machine and Prometheus use plain HTTP, and read without a token. The ports are published only on
+  # the loopback interface.
   environment:
     AEGIS__API__PLAIN_HTTP: "true"
+    AEGIS__API__OPEN_READS: "true"
     AEGIS__API__EVENTS_LISTEN: "0.0.0.0:8006"
   # A stopping node hands over the leadership, and then finishes its requests within api.drain_timeout_ms.
   stop_grace_period: 40s

@@ -92,10 +92,13 @@ class Ballot(NamedTuple):
     exactly_one: bool
     # The limit of choices, or 0 if there is none.
     limit: int
+    # Whether an approval ballot has a last ciphertext for an abstention.
+    proves_abstention: bool = False
 
     def sums(self) -> list[int]:
         """Returns the numbers of choices that the ballot proves to be among."""
-        return [1] if self.exactly_one else list(range(self.limit + 1)) if self.limit else []
+        least = int(self.proves_abstention)
+        return [1] if self.exactly_one else list(range(least, self.limit + 1)) if self.limit else []
 
     def words(self) -> list[bytes]:
         size = 32 * (5 * self.options + max(1, 2 * len(self.sums())))
@@ -129,11 +132,11 @@ def is_proved(ballot: Ballot) -> bool:
         points += [combine((z0, G), (-c0, a)), combine((z0, key), (-c0, b))]
         points += [combine((z1, G), (-c1, a)), combine((z1, key), (-c1, b), (c1, G))]
     if sums := ballot.sums():
-        a, b = sum_of(ciphertexts)
+        a, b = sum_of(ciphertexts + ciphertexts[-1:] * (ballot.limit - 1) * ballot.proves_abstention)
         written = responses[3 * ballot.options:-len(sums)]
         for j, cj, zj in zip(sums, [*written, c - sum(written)], responses[-len(sums):]):
             points += [combine((zj, G), (-cj, a)), combine((zj, key), (-cj, b), (cj * j, G))]
-    rule = bytes([2, ballot.limit] if ballot.limit else [ballot.exactly_one])
+    rule = bytes([2 + ballot.proves_abstention, ballot.limit] if ballot.limit else [ballot.exactly_one])
     lists = listed(words[:2 * ballot.options]), listed([encode(point) for point in points])
     return c == challenge("aegis/secret-ballot/proof/1", ballot.context, rule, *lists)
 

@@ -18,7 +18,7 @@ from verify_signed import (
 
 GRACE_MS = 2_000
 # A round with departures has a tally version of its own, and follows the rules of the one that it replaces.
-REPLACED_VERSIONS = {6: 2, 7: 4, 9: 8, 12: 11}
+REPLACED_VERSIONS = {6: 2, 7: 4, 9: 8, 12: 11, 16: 15}
 FOR_REVIEW = {"always_the_same", "shared_justification", "lockstep"}
 VOTE = {
     "aud": str, "sub": str, "proposal": str, "digest": str, "round": Written, "confidence": str,
@@ -49,7 +49,7 @@ APPROVAL = {
 class Round:
     """A round that is counted again."""
 
-    tally_versions: tuple[int, ...] = (1, 2, 4, 8, 11)
+    tally_versions: tuple[int, ...] = (1, 2, 4, 8, 11, 15)
     ballot_form = VOTE
 
     def __init__(self, bundle: dict[str, Any], cluster: Cluster, statement: dict[str, Any]) -> None:
@@ -68,9 +68,15 @@ class Round:
         self.tally_version = REPLACED_VERSIONS.get(version, version)
         require(self.tally_version in self.tally_versions, "its tally version is not known here")
         self.settings = verify_settings.settings_of(self.document) if self.tally_version >= 4 else {}
-        require(self.tally_version < 4 or bool(self.settings), "its tally version needs settings")
-        is_later = not verify_settings.LATER.isdisjoint(self.settings)
-        require(is_later == (self.tally_version >= 8), "its settings need another tally version")
+        lacks_none = "meeting" in self.settings and "none_of_these" not in self.settings
+        self.opposes_in_meeting = self.tally_version >= 14 and lacks_none and bool(self.terms["options"])
+        if self.tally_version >= 14:
+            is_secret_approval = self.tally_version == 14 and self.terms["method"] == "approval"
+            require(self.opposes_in_meeting or is_secret_approval, "its terms need another tally version")
+        else:
+            require(self.tally_version < 4 or bool(self.settings), "its tally version needs settings")
+            is_later = not verify_settings.LATER.isdisjoint(self.settings)
+            require(is_later == (self.tally_version >= 8), "its settings need another tally version")
         self.meeting: dict[str, Any] = self.terms.get("meeting", {})
         require(bool(self.meeting) == ("meeting" in self.settings), "its terms and settings differ on a meeting")
         last_call = self.meeting.get("last_call")
@@ -459,7 +465,7 @@ class Round:
         return self.supported(counted, counting.support_of(self.electors, rules)) if has_safeguards else counted
 
     def supported(self, counted: counting.Counted, support: verify_support.Support) -> counting.Counted:
-        rule = verify_support.rule_of(self.terms, self.document, self.rules().hold_s)
+        rule = verify_support.rule_of(self.terms, self.document, self.rules().hold_s, self.opposes_in_meeting)
         lacking = verify_support.lacking(rule, support) if rule and counted.outcome == "approved" else None
         if lacking is None:
             return counted

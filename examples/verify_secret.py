@@ -25,7 +25,7 @@ DECRYPTION = {
 class SecretRound(Round):
     """A round whose ballots are encrypted."""
 
-    tally_versions = (3, 5, 10, 13)
+    tally_versions = (3, 5, 10, 13, 14)
     ballot_form = {claim: form for claim, form in VOTE.items() if claim.removesuffix("?") not in ANSWERS}
     ballot_form |= {"encrypted": str}
 
@@ -33,9 +33,10 @@ class SecretRound(Round):
         super().__init__(bundle, cluster, statement)
         self.key = unhex(self.terms["joint_key"])
         self.exactly_one = self.terms["method"] != "approval"
+        self.proves_abstention = not self.exactly_one and self.tally_version == 14
         # These are the answers for which a ballot has a ciphertext, in their order.
         self.answers = [Marks(groups=((option,),)) for option in range(len(self.options))]
-        if self.exactly_one:
+        if self.exactly_one or self.proves_abstention:
             sides = ["abstain"] if self.options else ["for", "against", "abstain"]
             self.answers += [Marks(side=side) for side in sides]
         self.unproved: list[tuple[str, Ballot]] = []
@@ -82,8 +83,9 @@ class SecretRound(Round):
         proposal = number(self.statement["proposal"].removeprefix("prop_"))
         context = context_of(self.cluster.id, proposal, self.terms["voting_digest"], self.round, voter, self.key)
         data = base64url(claims["encrypted"])
-        limit = self.rules().choose or 0
-        claims["ballot"] = Ballot(data, context, self.key, len(self.answers), self.exactly_one, limit)
+        limit = self.rules().choose or len(self.options) * self.proves_abstention
+        form = len(self.answers), self.exactly_one, limit, self.proves_abstention
+        claims["ballot"] = Ballot(data, context, self.key, *form)
         self.unproved.append((voter, claims["ballot"]))
         return claims
 
@@ -130,10 +132,13 @@ class SecretRound(Round):
         electors = [counting.Elector("", ONE, 1, None, answer) for answer in marks]
         tally = counting.tally_of(electors, rules)
         tally.cast = voters
+        abstentions = votes[-1] * self.proves_abstention
         if not self.exactly_one:
-            tally.options = Weight(voters, voters * ONE)
+            tally.options = Weight(voters - abstentions, (voters - abstentions) * ONE)
         counted, missing = counting.decide(tally, electors, rules), len(self.electors) - voters
         support = counting.support_of(electors + [counting.Elector("", ONE, 1, None)] * missing, rules)
-        if not self.exactly_one:
+        if self.proves_abstention:
+            support.supporters = voters - abstentions
+        elif not self.exactly_one:
             support.supporters, support.opponents = max(votes), max(voters - sum(votes), 0)
         return self.supported(counted, support) if has_safeguards else counted

@@ -9,8 +9,8 @@ from verify_certificate import require
 from verify_options import NONE_OPTION, ONE, Rules
 from verify_signed import Written, integer, unhex
 
-SECRET_TALLY_VERSIONS = (5, 10, 13)
-# A vote has a tally version from 8 on if, and only if, it has one of these settings.
+SECRET_TALLY_VERSIONS = (5, 10, 13, 14)
+# A vote has a tally version from 8 to 13 if, and only if, it has one of these settings.
 LATER = {"meeting", "majority", "none_of_these"}
 DEFAULTS = {
     "seats": Written("1"), "choose": None, "complete": False, "tie": "by_id", "threshold": None, "absent": None,

@@ -43,10 +43,12 @@ def fair_time_ms(policy: dict[str, Any], is_change: bool) -> int:
     return time if is_change else min(time, DAY_MS)
 
 
-def rule_of(terms: dict[str, Any], document: dict[str, Any], hold_s: Optional[int]) -> Optional[SupportRule]:
+def rule_of(
+    terms: dict[str, Any], document: dict[str, Any], hold_s: Optional[int], opposes_in_meeting: bool
+) -> Optional[SupportRule]:
     """Returns the support that a vote with safeguards needs, or None if it sets its own limits."""
     policy, is_change = terms["policy"], changes_cluster(document)
-    has_own_numbers = "meeting" in terms or document["type"] == "approval"
+    has_own_numbers = ("meeting" in terms and not opposes_in_meeting) or document["type"] == "approval"
     if has_own_numbers or policy["tally_closes"] or policy["power"] not in ("equal", "record"):
         return None
     time = int(terms["deadline_ms"]) - int(terms["opened_at_ms"])
@@ -54,7 +56,7 @@ def rule_of(terms: dict[str, Any], document: dict[str, Any], hold_s: Optional[in
     return SupportRule(
         needed=int(terms["electorate_size"]) // (2 if is_change else 3) + 1,
         own_ballots=is_change,
-        is_short=time < fair_time_ms(policy, is_change),
+        is_short="meeting" not in terms and time < fair_time_ms(policy, is_change),
         has_authors_method=terms["method"] != policy["method"] or bool(terms["options"]),
     )
 

@@ -1,5 +1,6 @@
 // Reading, voting and proposing, and the requests to the nodes.
 
+import { Credential } from './credentials.js';
 import { nodesOf } from './endpoints.js';
 import { Invalid, Mismatch, Refused, Unanswered, Undecided, Unserved } from './errors.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
@@ -38,8 +39,8 @@ const SEVERAL = { approval: 'approvals', budget: 'approvals', ranked_choice: 'ra
 const ERASED_TITLE = '"title":"(erased)"';
 
 const UNREVIEWED = 'secret votes are an experiment, and their proofs are not yet reviewed';
-const UNVERIFIED_COMMITTEE = 'the key of this secret vote was only checked against the committee that the node names; to '
-  + 'rule out that the node can read your choice, give the client a `genesis` document that names a committee';
+const UNVERIFIED_COMMITTEE = 'the node could name a key with which it can read your choice; give the client a `genesis` '
+  + "document that names a committee, or take the node's word with acceptUncertified: true";
 export const NO_COMMITTEE = "this cluster has no committee, so nothing proves its decisions; to take the nodes' word, create the "
   + 'client with acceptUncertified: true';
 
@@ -67,7 +68,7 @@ export const NO_COMMITTEE = "this cluster has no committee, so nothing proves it
 
 /**
  * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
- * a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `'4/5'`, raises the share that `for`
+ * a budget. A tie decides nothing, unless `tie` is `by_id`. `threshold`, like `'4/5'`, raises the share that `for`
  * must reach.
  * @typedef {object} Counting
  * @property {number} [seats]
@@ -115,6 +116,9 @@ function withNeeds(text, needs) {
   const isProtected = (document.category ?? 'standard') !== 'standard';
   const fields = isProtected ? ['max_rounds', 'consensus_threshold'] : ['max_rounds'];
   const added = fields.filter((field) => field in needs).map((field) => [field, document[field] ?? needs[field]]);
+  if (needs.tie) {
+    added.push(['metadata', { ...document.metadata, aegis: { tie: 'undecided', ...document.metadata?.aegis } }]);
+  }
   return added.length ? canonical({ ...document, ...Object.fromEntries(added) }) : text;
 }
 
@@ -163,12 +167,10 @@ export class BaseClient {
    * @protected
    */
   _nodes;
-  /** @type {Record<string, string>} */
-  #headers;
+  #credential;
   /** @type {(url: string, options: RequestInit) => Promise<Response>} */
   #fetch;
   #hasServed = false;
-  #hasWarned = false;
   #cluster = '';
 
   /**
@@ -176,12 +178,12 @@ export class BaseClient {
    * @param {string} [agent]
    * @param {Key} [key]
    * @param {{
-   *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean,
+   *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean, plainHttp?: string | readonly string[],
    *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
    * }} [options]
    */
   constructor(endpoints, agent = '', key = undefined, options = {}) {
-    const { genesis = '', token = '', timeoutS = 30 } = options;
+    const { genesis = '', token, plainHttp, timeoutS = 30 } = options;
     this.agent = agent;
     this.key = key;
     this.genesis = genesis;
@@ -189,7 +191,7 @@ export class BaseClient {
     this.acceptUncertified = options.acceptUncertified ?? false;
     this.#fetch = options.fetch ?? ((url, request) => fetch(url, request));
     this._nodes = nodesOf(endpoints);
-    this.#headers = token ? { authorization: `Bearer ${token.trim()}` } : {};
+    this.#credential = new Credential(this._nodes, { token, agent, key, plainHttp });
   }
 
   // Reading
@@ -355,11 +357,10 @@ export class BaseClient {
       if (reason !== undefined || (given ?? 1) !== 1) {
         throw new TypeError('this vote is secret, so leave out `reason` and `confidence`');
       }
-      const { encrypted, code } = await encryptAnswer(proposal, this.agent, answer);
-      if (!this.#hasWarned && !this._knowsCommittee()) {
-        console.warn(`${UNVERIFIED_COMMITTEE}; ${UNREVIEWED}`);
-        this.#hasWarned = true;
+      if (!this._knowsCommittee() && !this.acceptUncertified) {
+        throw new TypeError(UNVERIFIED_COMMITTEE);
       }
+      const { encrypted, code } = await encryptAnswer(proposal, this.agent, answer);
       const id = await this.voteEncrypted(proposal, encrypted);
       return secret ? { id, code: code.slice(0, SHORT_CODE_CHARS), note: UNREVIEWED } : id;
     }
@@ -782,12 +783,30 @@ export class BaseClient {
   }
 
   /**
-   * Asks one node after the other until `takers` of them have answered, and returns the last answer.
+   * Sends a request, and once more with a new read pass if the node has asked for a credential.
    * @param {Request} request
    * @param {number} takers
    * @returns {Promise<string>}
    */
   async #ask(request, takers = 1) {
+    try {
+      return await this.#askInTurn(request, takers);
+    } catch (error) {
+      const needsPass = error instanceof Refused && error.status === 401 && request.path !== '/genesis';
+      if (!needsPass || !await this.#credential.renew(() => this._id())) {
+        throw error;
+      }
+      return this.#askInTurn(request, takers);
+    }
+  }
+
+  /**
+   * Asks one node after the other until `takers` of them have answered, and returns the last answer.
+   * @param {Request} request
+   * @param {number} takers
+   * @returns {Promise<string>}
+   */
+  async #askInTurn(request, takers) {
     const needed = Math.min(takers, this._nodes.length);
     const end = now() + this.timeoutS;
     let isInDoubt = false;
@@ -839,7 +858,7 @@ export class BaseClient {
    */
   async #exchange(node, { method, path, body }, limitS) {
     try {
-      const headers = { ...this.#headers, ...(body ? { 'content-type': 'application/json' } : {}) };
+      const headers = { ...this.#credential.headers(), ...(body ? { 'content-type': 'application/json' } : {}) };
       const signal = AbortSignal.timeout(Math.ceil(limitS * 1000));
       const answer = await this.#fetch(`${node}${BASE}${path}`, { method, body, headers, signal, cache: 'no-store' });
       const text = await answer.text();

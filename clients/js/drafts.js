@@ -1,10 +1,11 @@
 // Drafts, comments and shared state. Any node serves them, also without a Raft majority.
 
 import { BaseClient } from './base.js';
+import { checkCredentialTo, signPass } from './credentials.js';
+import { nodesOf } from './endpoints.js';
 import { Refused } from './errors.js';
 import { sha256 } from './signing.js';
 
-const PASS_S = 3600;
 const PAUSE_MS = 250;
 // The longest time for which a node may delay its answer until there is a change.
 const WAIT_S = 10;
@@ -25,6 +26,10 @@ class Member {
 
   /** @param {ClientArguments} given */
   constructor(given) {
+    const [endpoints, , key, options] = given;
+    if (key) {
+      nodesOf(endpoints).forEach((node) => checkCredentialTo(node, options?.plainHttp));
+    }
     this.#arguments = given;
     this.client = this.clientWith((url, request) => [url, request]);
   }
@@ -52,9 +57,8 @@ class Member {
         }
         this.#cluster = await sha256(await answer.text());
       }
-      const iat = Math.floor(Date.now() / 1000);
       const origin = globalThis.location?.origin ?? '';
-      const pass = await key.sign('aegis-draft+jws', { aud: this.#cluster, sub: agent, iat, exp: iat + PASS_S, origin });
+      const pass = await signPass(key, 'aegis-draft+jws', { aud: this.#cluster, sub: agent, origin });
       return send(url, { ...request, headers: { ...request.headers, authorization: `DraftPass ${pass}` } });
     };
     return new BaseClient(endpoints, agent, key, { ...options, fetch: withPass });

@@ -16,6 +16,11 @@ export class BadKey extends AegisError {
   get name() { return 'BadKey'; }
 }
 
+/** A credential would cross a network without TLS. It was not sent. */
+export class Unencrypted extends AegisError {
+  get name() { return 'Unencrypted'; }
+}
+
 /** A node shows one text and asks you to sign another. Nothing was signed. */
 export class Mismatch extends AegisError {
   get name() { return 'Mismatch'; }

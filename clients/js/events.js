@@ -1,7 +1,9 @@
 // Reads the events of a cluster, also in browsers. `EventSource` cannot send a token, and gives up after status 503.
 
+import { Credential } from './credentials.js';
 import { nodesOf } from './endpoints.js';
-import { Invalid, Refused } from './errors.js';
+import { Invalid, Refused, Unencrypted } from './errors.js';
+import { sha256 } from './signing.js';
 
 const BASE = '/api/v1/consensus';
 // A node sends something at least every 20 s. After this time without data, the connection is closed.
@@ -20,19 +22,21 @@ const PAUSE_MAX_S = 30;
  *
  * `from` is the position of the first event, like `17.0`; `0.0` is the beginning, and the default is the next new
  * event. `proposal` limits the events to one proposal, and `signal` stops the generator. It throws `Refused` if no
- * node will ever answer, for example because a token is missing, and `Invalid` for an event that it cannot read.
+ * node will ever answer, and `Invalid` for an event that it cannot read. Unless the cluster is public, give a `token`, or
+ * an `agent` and its `key`.
  * @param {string | string[]} endpoints
- * @param {{ token?: string, from?: string, proposal?: string, signal?: AbortSignal }} [options]
+ * @param {{ from?: string, proposal?: string, signal?: AbortSignal } & import('./credentials.js').CredentialOptions} [options]
  * @returns {AsyncGenerator<Event, void, void>}
  */
-export async function* follow(endpoints, { token = '', from = '', proposal = '', signal } = {}) {
+export async function* follow(endpoints, { from = '', proposal = '', signal, ...identity } = {}) {
   const nodes = nodesOf(endpoints);
+  const credential = new Credential(nodes, identity);
   /** @type {Record<string, string>} */
-  const headers = token ? { authorization: `Bearer ${token.trim()}` } : {};
+  const headers = {};
   let pauseS = PAUSE_S;
   for (let turn = 0; ; turn += 1) {
     signal?.throwIfAborted();
-    const connection = new Connection(`${nodes[turn % nodes.length]}${BASE}`, headers, signal);
+    const connection = new Connection(`${nodes[turn % nodes.length]}${BASE}`, credential, headers, signal);
     try {
       from ||= await connection.present();
       const query = new URLSearchParams({ from, ...(proposal ? { proposal } : {}) });
@@ -45,7 +49,7 @@ export async function* follow(endpoints, { token = '', from = '', proposal = '',
     } catch (error) {
       signal?.throwIfAborted();
       const isRefused = error instanceof Refused && ![408, 429].includes(error.status) && error.status < 500;
-      if (isRefused || error instanceof Invalid) {
+      if (isRefused || error instanceof Invalid || error instanceof Unencrypted) {
         throw error;
       }
     } finally {
@@ -65,11 +69,13 @@ class Connection {
 
   /**
    * @param {string} base
+   * @param {Credential} credential
    * @param {Record<string, string>} headers
    * @param {AbortSignal | undefined} signal
    */
-  constructor(base, headers, signal) {
+  constructor(base, credential, headers, signal) {
     this.base = base;
+    this.credential = credential;
     this.headers = headers;
     this.signal = signal;
     signal?.addEventListener('abort', this.#stop);
@@ -113,14 +119,23 @@ class Connection {
 
   /** @param {string} path */
   async #ask(path) {
-    this.#heard();
-    const request = { headers: this.headers, signal: this.#end.signal, cache: /** @type {const} */ ('no-store') };
-    const answer = await fetch(`${this.base}${path}`, request);
+    let answer = await this.#fetch(path);
+    if (answer.status === 401 && await this.credential.renew(async () => sha256(await (await this.#fetch('/genesis')).text()))) {
+      await answer.body?.cancel();
+      answer = await this.#fetch(path);
+    }
     if (!answer.ok) {
       const text = await answer.text();
       throw new Refused({ detail: text, ...problemOf(text), status: answer.status });
     }
     return answer;
+  }
+
+  /** @param {string} path */
+  #fetch(path) {
+    this.#heard();
+    const headers = { ...this.headers, ...this.credential.headers() };
+    return fetch(`${this.base}${path}`, { headers, signal: this.#end.signal, cache: 'no-store' });
   }
 
   #heard() {

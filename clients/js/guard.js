@@ -25,6 +25,7 @@ const VOID = ['policy_violation', 'too_late'];
  * @property {number} [need] all by default
  * @property {number} [withinS] the time that approvers have to answer
  * @property {readonly string[]} [secret] names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
+ * @property {readonly string[]} [secretIfPresent] like `secret`, for arguments that a call may lack
  * @property {number} [waitS] after this time, a call throws `Pending`
  * @property {boolean} [acceptFewerNodes] accept that the client has too few endpoints to rule out a second run
  */
@@ -47,7 +48,7 @@ export function requiresApproval(client, terms, action) {
       + 'or add acceptFewerNodes: true');
   }
   if (!terms.tool) {
-    console.warn("requiresApproval has no `tool`, so one function can use another's approval");
+    throw new TypeError("give requiresApproval a `tool`, or one function could use another's approval");
   }
   return /** @returns {Promise<Awaited<R>>} */ async (args, context) => {
     // Nobody can change the copy during the wait.
@@ -95,8 +96,9 @@ function copyOf(value) {
  * Returns the object or the array that holds a secret, and its key.
  * @param {string} secret
  * @param {any} value
+ * @param {boolean} mayBeAbsent
  */
-function placeOf(secret, value) {
+function placeOf(secret, value, mayBeAbsent) {
   const isPointer = secret.startsWith('/') && !Object.hasOwn(value, secret);
   let place;
   for (const step of isPointer ? secret.split('/').slice(1).map((it) => it.replaceAll('~1', '/').replaceAll('~0', '~')) : [secret]) {
@@ -107,8 +109,11 @@ function placeOf(secret, value) {
       throw new TypeError(`an argument must be an object, since ${secret} is kept from the approvers`);
     }
     if (!Object.hasOwn(value, step)) {
-      console.warn(`no argument matches the secret ${secret}; if it is misspelt, approvers see the value`);
-      return undefined;
+      if (mayBeAbsent) {
+        return undefined;
+      }
+      throw new TypeError(`no argument matches the secret ${secret}, so approvers might see its value; correct the name, or `
+        + 'put it under secretIfPresent');
     }
     [place, value] = [{ holder: value, step }, value[step]];
   }
@@ -120,12 +125,12 @@ function placeOf(secret, value) {
  * @param {GuardTerms} terms
  * @param {Members} args
  */
-async function describe(client, { tool, secret = [] }, args) {
+async function describe(client, { tool, secret = [], secretIfPresent = [] }, args) {
   // A number has no members, so approvers would see nothing of it.
   const isLone = ['number', 'boolean'].includes(typeof args);
   const [shown, hidden] = [copyOf(isLone ? { value: args } : { ...args }), /** @type {Members} */ ({})];
-  for (const name of new Set(secret)) {
-    const place = placeOf(name, shown);
+  for (const name of new Set([...secret, ...secretIfPresent])) {
+    const place = placeOf(name, shown, secretIfPresent.includes(name));
     if (place) {
       hidden[name] = await keyed(client.key, 'secret', [name, place.holder[place.step]]);
       place.holder[place.step] = HIDDEN;

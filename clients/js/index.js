@@ -14,7 +14,8 @@
 export { Client } from './client.js';
 export { Drafts, SharedState } from './drafts.js';
 export {
-  AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved,
+  AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided,
+  Unencrypted, Unserved,
 } from './errors.js';
 export { follow } from './events.js';
 export { requiresApproval } from './guard.js';

@@ -16,8 +16,8 @@ import { quorumOf } from './verifying.js';
 
 /**
  * How many options a voter may choose: exactly one, where abstaining is an option too, any number, or any number up to a
- * limit.
- * @typedef {'exactly_one' | 'any' | { at_most: number }} ChoiceRule
+ * limit. With `some_or_none`, it is from one option up to a limit, or only the last one, which is the abstention.
+ * @typedef {'exactly_one' | 'any' | { at_most: number } | { some_or_none: number }} ChoiceRule
  */
 
 /**
@@ -92,12 +92,12 @@ export async function encryptAnswer({ id, document, terms, ballot }, voter, answ
   const isApproval = terms.method === 'approval';
   const ids = terms.options.map((/** @type {{ id: string }} */ option) => option.id);
   const sides = ids.length ? ['abstain'] : ['for', 'against', 'abstain'];
-  const options = isApproval ? ids : [...ids, ...sides];
+  const options = isApproval && !terms.proves_abstentions ? ids : [...ids, ...sides];
   const named = [answer].flat().map((option) => (
     options.includes(option) ? option : { approve: 'for', reject: 'against' }[String(option)] ?? option
   ));
-  // A ballot that approves nothing abstains.
-  const chosen = isApproval && answer === 'abstain' ? [] : named;
+  // Without a ciphertext for an abstention, a ballot abstains by approving nothing.
+  const chosen = named.every((option) => option === 'abstain') ? ['abstain'].filter((it) => options.includes(it)) : named;
   const unknown = chosen.find((option) => !options.includes(option));
   if (unknown !== undefined) {
     throw new RangeError(`${JSON.stringify(unknown)} is no option of this vote; the options are: ${options.join(', ')}`);
@@ -109,7 +109,8 @@ export async function encryptAnswer({ id, document, terms, ballot }, voter, answ
   const choices = options.map((/** @type {string} */ option) => chosen.includes(option));
   const seed = crypto.getRandomValues(new Uint8Array(SEED_BYTES));
   const limit = document.metadata?.aegis?.choose;
-  const approvalRule = limit ? { at_most: limit } : 'any';
+  const unprovedRule = limit ? { at_most: limit } : 'any';
+  const approvalRule = terms.proves_abstentions ? { some_or_none: limit ?? ids.length } : unprovedRule;
   const encrypted = await encryptBallot(context, isApproval ? approvalRule : 'exactly_one', choices, seed);
   return { encrypted: toBase64url(encrypted), code: await ballotCode(encrypted), seed: inGroups(toHex(seed)) };
 }
@@ -156,8 +157,8 @@ export async function encryptWithScalars(context, rule, choices, random) {
   const options = choices.map((chosen) => ({
     chosen, blinding: random(), nonce: random(), challenge: random(), response: random(),
   }));
-  const count = choices.filter(Boolean).length;
-  const blindings = options.reduce((sum, { blinding }) => sum + blinding, 0n);
+  const count = summands(rule, choices).filter(Boolean).length;
+  const blindings = summands(rule, options).reduce((sum, { blinding }) => sum + blinding, 0n);
   // The statements about the sum are all simulated at first. The true one has the challenge 0 then.
   const sums = allowedSums(rule).map((sum) => {
     const drawn = rule === 'exactly_one' ? 0n : random();
@@ -207,7 +208,10 @@ function checkChoices(rule, choices) {
   if (rule === 'exactly_one' && count !== 1) {
     throw new RangeError(`exactly one option must be chosen, not ${count}`);
   }
-  const limit = typeof rule === 'object' ? rule.at_most : choices.length;
+  if (isSomeOrNone(rule) && (count === 0 || (count > 1 && choices.at(-1)))) {
+    throw new RangeError('choose either options or the abstention');
+  }
+  const limit = typeof rule === 'object' ? limitOf(rule) : choices.length;
   if (!Number.isInteger(limit) || limit > choices.length) {
     throw new RangeError(`the limit of choices is ${limit}, but the number of options is ${choices.length}`);
   }
@@ -217,12 +221,33 @@ function checkChoices(rule, choices) {
 }
 
 /**
- * Returns the numbers of chosen options that the proof of the sum allows. With `any`, a ballot has no such proof.
+ * @param {ChoiceRule} rule
+ * @returns {rule is { some_or_none: number }}
+ */
+const isSomeOrNone = (rule) => typeof rule === 'object' && 'some_or_none' in rule;
+
+/** @param {Exclude<ChoiceRule, string>} rule */
+const limitOf = (rule) => (isSomeOrNone(rule) ? rule.some_or_none : rule.at_most);
+
+/**
+ * Returns the sums that the proof of the sum allows. With `any`, a ballot has no such proof.
  * @param {ChoiceRule} rule
  */
 function allowedSums(rule) {
-  return typeof rule === 'object' ? [...Array(rule.at_most + 1).keys()] : { exactly_one: [1], any: [] }[rule];
+  if (typeof rule !== 'object') {
+    return { exactly_one: [1], any: [] }[rule];
+  }
+  return [...Array(limitOf(rule) + 1).keys()].slice(isSomeOrNone(rule) ? 1 : 0);
 }
+
+/**
+ * Returns what the proof of the sum adds up. An abstention counts as often as the limit.
+ * @template T
+ * @param {ChoiceRule} rule
+ * @param {T[]} items
+ * @returns {T[]}
+ */
+const summands = (rule, items) => items.concat(Array(isSomeOrNone(rule) ? rule.some_or_none - 1 : 0).fill(items.at(-1)));
 
 /**
  * Checks that an encrypted ballot was made for this context, and that its choices follow the rule.
@@ -254,14 +279,13 @@ export async function verifyBallot(ballot, context, rule, options) {
     });
   };
 
-  const commitments = [];
-  let [padSum, dataSum] = [IDENTITY_POINT, IDENTITY_POINT];
-  for (let option = 0; option < options; option += 1) {
-    const [pad, data] = [readPoint(fields[2 * option]), readPoint(fields[2 * option + 1])];
-    [padSum, dataSum] = [padSum.plus(pad), dataSum.plus(data)];
-    commitments.push(...recompute(pad, data, [0, 1]));
-  }
-  commitments.push(...recompute(padSum, dataSum, sums));
+  const points = Array.from({ length: options }, (_, at) => (
+    { pad: readPoint(fields[2 * at]), data: readPoint(fields[2 * at + 1]) }
+  ));
+  const commitments = points.flatMap(({ pad, data }) => recompute(pad, data, [0, 1]));
+  /** @param {'pad' | 'data'} part */
+  const sumOf = (part) => summands(rule, points).reduce((sum, it) => sum.plus(it[part]), IDENTITY_POINT);
+  commitments.push(...recompute(sumOf('pad'), sumOf('data'), sums));
   const ciphertexts = fields.slice(0, 2 * options).join('');
   if (await challengeOf(context, rule, ciphertexts, commitments) !== challenge) {
     throw new Invalid('the proof of the encrypted ballot is not valid for this voter and vote');
@@ -306,7 +330,9 @@ function readScalar(hex = '') {
  * @param {Point[]} commitments
  */
 async function challengeOf(context, rule, ciphertexts, commitments) {
-  const code = typeof rule === 'object' ? `02${hashedByte(rule.at_most)}` : { any: '00', exactly_one: '01' }[rule];
+  const code = typeof rule === 'object'
+    ? hashedByte(isSomeOrNone(rule) ? 3 : 2) + hashedByte(limitOf(rule))
+    : { any: '00', exactly_one: '01' }[rule];
   const parts = [
     hashedText('aegis/secret-ballot/proof/1'), await contextDigest(context), code,
     hashedList(ciphertexts), hashedList(encode(commitments)),

@@ -59,7 +59,8 @@ pub struct Draft {
     /// The time at which the draft was last changed.
     #[schema(value_type = String, format = DateTime)]
     pub changed_at: Time,
-    /// The time at which the draft will be deleted, unless it changes before it is submitted.
+    /// The time at which the draft will be deleted, unless it changes before it is submitted. It is in the year 9999 if
+    /// the draft stays.
     #[schema(value_type = String, format = DateTime)]
     pub expires_at: Time,
     /// The version of this answer. Send it as the `base` of an edit, or as `after` to wait for a change.
@@ -92,7 +93,15 @@ pub struct Draft {
     pub may: DraftRights,
 }
 
+/// The `expires_at` of a draft that stays: the beginning of the year 9999, in Unix milliseconds.
+pub const NEVER_MS: u64 = 253_370_764_800_000;
+
 impl Draft {
+    /// Returns `None` if the draft stays until somebody deletes it.
+    pub fn expiry(&self) -> Option<jiff::Timestamp> {
+        Some(self.expires_at.timestamp()).filter(|at| u64::try_from(at.as_millisecond()) != Ok(NEVER_MS))
+    }
+
     pub fn text_of(&self, field: DraftField) -> &str {
         match field {
             DraftField::Title => &self.title,

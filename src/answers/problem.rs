@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use aegis_ledger::Ratio;
+use aegis_ledger::{Ratio, TieRule};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -82,6 +82,10 @@ pub struct DocumentNeeds {
     /// The last round in which the threshold holds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_rounds: Option<u32>,
+    /// The setting `tie`, which belongs in `metadata.aegis`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, example = "undecided")]
+    pub tie: Option<TieRule>,
 }
 
 impl ProblemDocument {

@@ -591,7 +591,7 @@ pub struct SecretVoting {
     /// The joint key to which the ballot is encrypted, in 64 hexadecimal digits. It is the `joint_key` of the terms.
     #[schema(value_type = String)]
     pub joint_key: JointKey,
-    /// How many options a voter can choose: `exactly_one`, `any`, or `at_most` as many as the terms allow.
+    /// How many options a voter can choose.
     #[schema(value_type = ChoiceRule)]
     pub rule: Extensible<ChoiceRule>,
     /// The options, in the order of their ciphertexts. Voters must not rely on this list: it follows from the terms.
@@ -612,6 +612,8 @@ pub enum ChoiceRule {
     Any,
     /// Any number up to the limit in the terms, also none.
     AtMost,
+    /// From one option up to the limit, or only the last one, which is the abstention.
+    SomeOrNone,
 }
 
 impl From<aegis_crypto::secret::ChoiceRule> for ChoiceRule {
@@ -620,6 +622,7 @@ impl From<aegis_crypto::secret::ChoiceRule> for ChoiceRule {
             aegis_crypto::secret::ChoiceRule::ExactlyOne => Self::ExactlyOne,
             aegis_crypto::secret::ChoiceRule::Any => Self::Any,
             aegis_crypto::secret::ChoiceRule::AtMost(_) => Self::AtMost,
+            aegis_crypto::secret::ChoiceRule::SomeOrNone(_) => Self::SomeOrNone,
         }
     }
 }

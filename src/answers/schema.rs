@@ -251,6 +251,8 @@ pub struct TermsSchema {
     deadline_ms: u64,
     /// The joint key to which ballots are encrypted, in 64 hexadecimal digits. Absent unless the vote is secret.
     joint_key: Option<String>,
+    /// True if an encrypted ballot by `approval` has a ciphertext for an abstention, and absent otherwise.
+    proves_abstentions: Option<bool>,
 }
 
 /// Identifies a joint key.

@@ -11,8 +11,8 @@ use aegis_drafts::DraftRefusal;
 use aegis_explain::ProblemReason;
 use aegis_http::{HttpRefusal, problem_document, status_of};
 use aegis_ledger::{
-    ArchiveError, EventPosition, LedgerTime, LogIndex, ProblemCode, ProposalNo, ProposalRecord, Refusal, Refused,
-    RequiredTier, ThresholdNeeds,
+    ArchiveError, EventPosition, LedgerTime, LogIndex, MissingFields, ProblemCode, ProposalNo, ProposalRecord, Refusal,
+    Refused, RequiredTier,
 };
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
@@ -228,16 +228,18 @@ impl Problem {
         }
     }
 
-    /// Refuses a signed document that would not keep its threshold, since only its author can add the fields.
-    pub(crate) fn lacks_threshold(needs: ThresholdNeeds) -> Self {
-        let threshold = needs.threshold.map(|it| format!("`consensus_threshold` {it}"));
-        let fields =
-            Vec::from_iter(threshold.into_iter().chain(needs.max_rounds.map(|it| format!("`max_rounds` {it}"))));
-        let detail = format!(
-            "with the method confidence_weighted, this proposal keeps its threshold only with {}; add that, and sign it again",
-            fields.join(" and ")
-        );
-        let needs = DocumentNeeds { consensus_threshold: needs.threshold.map(Text), max_rounds: needs.max_rounds };
+    /// Refuses a signed document that lacks fields, since only its author can add them.
+    pub(crate) fn lacks_fields(MissingFields { threshold, max_rounds, tie }: MissingFields) -> Self {
+        let fields = [
+            threshold.map(|it| format!("`consensus_threshold` {it}, or the category's threshold would not hold")),
+            max_rounds.map(|it| format!("`max_rounds` {it}, or a simple majority would be enough in later rounds")),
+            tie.map(|it| {
+                format!("`metadata.aegis.tie` \"{}\", or the order of the ids would decide a tie", it.as_str())
+            }),
+        ];
+        let fields = Vec::from_iter(fields.into_iter().flatten());
+        let detail = format!("this proposal needs {}; add that, and sign it again", fields.join(", and "));
+        let needs = DocumentNeeds { consensus_threshold: threshold.map(Text), max_rounds, tie };
         Self {
             extension: Some(ProblemExtension::Needs(Box::new(needs))),
             ..Self::new(ProblemCode::PolicyViolation, detail)

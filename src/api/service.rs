@@ -22,6 +22,7 @@ mod rate_limit;
 mod rates;
 mod read_pass;
 pub(crate) mod reasons;
+mod recent;
 pub(crate) mod result_cache;
 mod tokens;
 mod vote_cache;
@@ -31,6 +32,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread::available_parallelism;
 use std::time::Duration;
 
+use aegis_crypto::Digest;
 use aegis_http::{Holder, LimitedResource, Share};
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, LogIndex, Principal, ProblemCode, Receipt,
@@ -112,6 +114,8 @@ pub(crate) struct Service {
     pub(crate) directories: Arc<Directories>,
     pub(crate) changes: ChangeNotifier,
     keys: KeyCache,
+    /// The digests of the passes whose signatures were verified.
+    verified_passes: recent::Recent<Digest, ()>,
     signature_queue: FairQueue,
     cores: usize,
     request_ids: RequestIds,
@@ -154,6 +158,7 @@ impl Service {
             space_names: Arc::default(),
             changes: ChangeNotifier::default(),
             keys: KeyCache::default(),
+            verified_passes: recent::Recent::default(),
             signature_queue: per_core(CHECKS_PER_CORE),
             cores,
             reason_rules: reasons::ReasonRules::default(),

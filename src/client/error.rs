@@ -140,7 +140,7 @@ pub enum ProposingError {
 pub enum CommandKeyError {
     #[error("the cluster has no committee, so {command} needs a token, not a signature of {agent}")]
     NeedsToken { command: String, agent: AgentId },
-    #[error("the cluster has a committee, so {command} must be signed by {signers}")]
+    #[error("{command} must be signed by {signers}")]
     Missing { command: String, signers: String },
 }
 

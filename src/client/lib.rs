@@ -25,6 +25,7 @@ mod nodes;
 pub mod outbound;
 mod pause;
 pub mod proposing;
+mod reader;
 pub mod readings;
 mod reporter;
 mod resources;

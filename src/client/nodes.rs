@@ -7,11 +7,15 @@
 
 use std::collections::BTreeMap;
 use std::env;
+use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
+use aegis_answers::node::GENESIS;
 use aegis_answers::{BASE, ProblemDocument};
+use aegis_crypto::Digest;
+use aegis_ledger::AgentId;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use reqwest::Url;
@@ -24,7 +28,9 @@ use zeroize::Zeroizing;
 
 use crate::error::ClientError;
 use crate::error::MAY_HAVE_RECEIVED;
-use crate::others::{is_loopback, read_within, reason_of, retry_after};
+use crate::others::{check_credential_to, is_loopback, read_within, reason_of, retry_after};
+use crate::reader::{Reader, ReaderKey};
+use crate::signing::statements::Signer;
 
 /// The timeout for opening a connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -67,6 +73,12 @@ struct NodeRequest {
     body: Option<Bytes>,
     headers: HeaderMap,
     repeat: Repeat,
+}
+
+impl NodeRequest {
+    fn get(path: String) -> Self {
+        Self { method: Method::GET, path, body: None, headers: HeaderMap::new(), repeat: Repeat::Harmless }
+    }
 }
 
 /// The answer to a successful request.
@@ -169,6 +181,8 @@ pub struct Client {
     /// Whether any node may answer reads from its own data, without asking the leader. Such a client cannot write.
     stale: bool,
     authorization: Option<HeaderValue>,
+    /// The agent that reads if there is no token.
+    reader: Option<Arc<Reader>>,
     /// Whether the endpoints' incarnations must be compared before the next write.
     pub(crate) doubts_incarnations: Arc<AtomicBool>,
 }
@@ -217,7 +231,7 @@ impl Client {
             let certificates = reqwest::Certificate::from_pem_bundle(authority);
             http = http.tls_certs_merge(certificates.map_err(ClientError::Setup)?);
         }
-        Ok(Self {
+        let client = Self {
             http: http.build().map_err(ClientError::Setup)?,
             endpoints,
             served: AtomicUsize::new(0),
@@ -227,8 +241,49 @@ impl Client {
             space: None,
             stale: false,
             authorization,
+            reader: None,
             doubts_incarnations: Arc::default(),
-        })
+        };
+        client.credential()?;
+        Ok(client)
+    }
+
+    /// Returns a copy of this client that needs no token to read a closed cluster. It reads what the agent may read.
+    pub fn reading_as(&self, agent: Signer<'_>) -> Self {
+        self.with_reader(agent.id, ReaderKey::Loaded(Box::new(agent.key.clone())))
+    }
+
+    /// Like [`Self::reading_as`], with the file of the agent's key.
+    pub fn reading_with_key_file(&self, agent: &AgentId, key: &Path) -> Self {
+        self.with_reader(agent, ReaderKey::File(key.to_owned()))
+    }
+
+    fn with_reader(&self, agent: &AgentId, key: ReaderKey) -> Self {
+        Self { reader: Some(Arc::new(Reader::new(agent.clone(), key))), ..self.copy() }
+    }
+
+    /// Returns the header `Authorization`. Fails if an endpoint would get it without TLS.
+    fn credential(&self) -> Result<Option<HeaderValue>, ClientError> {
+        let credential = self.authorization.clone().or_else(|| self.reader.as_ref()?.authorization());
+        if credential.is_some() {
+            self.endpoints.iter().try_for_each(|it| check_credential_to(&it.url)).map_err(ClientError::invalid)?;
+        }
+        Ok(credential)
+    }
+
+    /// Sends a request, and once more with a new read pass if the node has asked for a credential.
+    async fn authenticated<T, F>(&self, ask: impl Fn(Option<HeaderValue>) -> F) -> Result<T, ClientError>
+    where
+        F: Future<Output = Result<T, ClientError>>,
+    {
+        match (ask(self.credential()?).await, self.reader.as_ref().filter(|_| self.authorization.is_none())) {
+            (Err(ClientError::Refused(problem)), Some(reader)) if problem.status == StatusCode::UNAUTHORIZED => {
+                let genesis = NodeRequest::get(format!("{BASE}{}", GENESIS.target().as_str()));
+                reader.sign_pass(Digest::of(self.ask_until_served(&genesis, None, &mut false).await?.body))?;
+                ask(self.credential()?).await
+            }
+            (answer, _) => answer,
+        }
     }
 
     /// The total time that one request may take.
@@ -263,6 +318,7 @@ impl Client {
             space: self.space.clone(),
             stale: self.stale,
             authorization: self.authorization.clone(),
+            reader: self.reader.clone(),
             doubts_incarnations: Arc::clone(&self.doubts_incarnations),
         }
     }
@@ -315,12 +371,10 @@ impl Client {
         NodeUrl::parse(endpoint).is_ok_and(|asked| self.endpoints.iter().any(|it| it.url == asked.url))
     }
 
-    /// Like [`Self::only`], for an endpoint that a node has reported. It gets the token only if the user has named it too.
+    /// Like [`Self::only`], for an endpoint that a node has reported. It gets a credential only if the user has named it too.
     pub fn reported(&self, endpoint: &str, timeout: Duration) -> Result<Self, ClientError> {
-        Ok(Self {
-            authorization: self.authorization.clone().filter(|_| self.has_endpoint(endpoint)),
-            ..self.only(endpoint, timeout)?
-        })
+        let node = self.only(endpoint, timeout)?;
+        Ok(if self.has_endpoint(endpoint) { node } else { Self { authorization: None, reader: None, ..node } })
     }
 
     /// Returns a copy of this client that asks one node only, with another timeout.
@@ -348,14 +402,7 @@ impl Client {
         if let Some(space) = &self.space {
             add_parameter(&mut path, &format!("space={space}"));
         }
-        self.ask(&NodeRequest {
-            method: Method::GET,
-            path,
-            body: None,
-            headers: HeaderMap::new(),
-            repeat: Repeat::Harmless,
-        })
-        .await
+        self.ask(&NodeRequest::get(path)).await
     }
 
     fn path_to_read(&self, path: &str) -> String {
@@ -368,14 +415,7 @@ impl Client {
 
     /// Reads outside of the API's base, for example `/readyz`.
     pub(crate) async fn get_root(&self, path: &str) -> Result<NodeAnswer, ClientError> {
-        self.ask(&NodeRequest {
-            method: Method::GET,
-            path: path.to_owned(),
-            body: None,
-            headers: HeaderMap::new(),
-            repeat: Repeat::Harmless,
-        })
-        .await
+        self.ask(&NodeRequest::get(path.to_owned())).await
     }
 
     /// Sends a signed statement, such as a ballot. Nodes recognise a repeated statement, so sending it again changes
@@ -436,16 +476,18 @@ impl Client {
 
     /// Reads a long answer piece by piece from the first node that serves it.
     pub(crate) async fn stream(&self, path: &str) -> Result<AnswerStream, ClientError> {
-        let request = NodeRequest {
-            method: Method::GET,
-            path: self.path_to_read(path),
-            body: None,
-            headers: HeaderMap::new(),
-            repeat: Repeat::Harmless,
-        };
+        let request = NodeRequest::get(self.path_to_read(path));
+        self.authenticated(|credential| self.open_stream(&request, credential)).await
+    }
+
+    async fn open_stream(
+        &self,
+        request: &NodeRequest,
+        credential: Option<HeaderValue>,
+    ) -> Result<AnswerStream, ClientError> {
         let (mut tried, mut unserved) = (Vec::new(), None);
         for endpoint in self.rotation() {
-            let response = match timeout(self.stall_timeout, self.send(endpoint, &request)).await {
+            let response = match timeout(self.stall_timeout, self.send(endpoint, request, credential.as_ref())).await {
                 Ok(response) => response,
                 Err(undone) => {
                     tried.push((endpoint.text.clone(), undone.reason));
@@ -471,19 +513,27 @@ impl Client {
     }
 
     async fn ask(&self, request: &NodeRequest) -> Result<NodeAnswer, ClientError> {
-        let mut is_in_doubt = false;
-        let answer = self.ask_until_served(request, &mut is_in_doubt).await;
-        answer.map_err(|error| if request.method == Method::GET { error } else { error.of_write(is_in_doubt) })
+        self.authenticated(|credential| async move {
+            let mut is_in_doubt = false;
+            let answer = self.ask_until_served(request, credential.as_ref(), &mut is_in_doubt).await;
+            answer.map_err(|error| if request.method == Method::GET { error } else { error.of_write(is_in_doubt) })
+        })
+        .await
     }
 
     /// Sets `is_in_doubt` if any attempt may take effect.
-    async fn ask_until_served(&self, request: &NodeRequest, is_in_doubt: &mut bool) -> Result<NodeAnswer, ClientError> {
+    async fn ask_until_served(
+        &self,
+        request: &NodeRequest,
+        credential: Option<&HeaderValue>,
+        is_in_doubt: &mut bool,
+    ) -> Result<NodeAnswer, ClientError> {
         let started = Instant::now();
         let deadline = started + self.timeout;
         let reads = request.method == Method::GET;
         let mut last_answer = None;
         loop {
-            let (pause, (endpoint, problem)) = match self.ask_each(request, deadline, is_in_doubt).await {
+            let (pause, (endpoint, problem)) = match self.ask_each(request, credential, deadline, is_in_doubt).await {
                 Ok(RequestRound::Answered(answer)) => return Ok(answer),
                 Ok(RequestRound::Unserved { pause, error }) => (pause, error),
                 // An earlier answer of a node is more useful than the error that no node answers now.
@@ -527,6 +577,7 @@ impl Client {
     async fn ask_each(
         &self,
         request: &NodeRequest,
+        credential: Option<&HeaderValue>,
         deadline: Instant,
         is_in_doubt: &mut bool,
     ) -> Result<RequestRound, ClientError> {
@@ -541,7 +592,7 @@ impl Client {
             let left = deadline.saturating_duration_since(Instant::now());
             let nodes = self.endpoints.len().saturating_sub(position);
             let share = left / u32::try_from(nodes).unwrap_or(u32::MAX).max(1);
-            match timeout(share, self.exchange(endpoint, request)).await {
+            match timeout(share, self.exchange(endpoint, request, credential)).await {
                 Ok((status, headers, body)) if status.is_success() => {
                     (taken, *is_in_doubt) = (taken + 1, true);
                     if taken == confirmations {
@@ -585,13 +636,19 @@ impl Client {
         &self,
         endpoint: &NodeUrl,
         request: &NodeRequest,
+        credential: Option<&HeaderValue>,
     ) -> Result<(StatusCode, HeaderMap, Bytes), ExchangeError> {
-        let mut response = self.send(endpoint, request).await?;
+        let mut response = self.send(endpoint, request, credential).await?;
         let headers = std::mem::take(response.headers_mut());
         Ok((response.status(), headers, read_whole(response).await?))
     }
 
-    async fn send(&self, endpoint: &NodeUrl, request: &NodeRequest) -> Result<reqwest::Response, ExchangeError> {
+    async fn send(
+        &self,
+        endpoint: &NodeUrl,
+        request: &NodeRequest,
+        credential: Option<&HeaderValue>,
+    ) -> Result<reqwest::Response, ExchangeError> {
         let mut url = endpoint.url.clone();
         let (path, query) = match request.path.split_once('?') {
             Some((path, query)) => (path, Some(query)),
@@ -600,8 +657,8 @@ impl Client {
         url.set_path(&format!("{}{path}", url.path().trim_end_matches('/')));
         url.set_query(query);
         let mut builder = self.http.request(request.method.clone(), url).headers(request.headers.clone());
-        if let Some(authorization) = &self.authorization {
-            builder = builder.header(header::AUTHORIZATION, authorization);
+        if let Some(credential) = credential {
+            builder = builder.header(header::AUTHORIZATION, credential);
         }
         if let Some(body) = &request.body {
             builder = builder.body(body.clone());

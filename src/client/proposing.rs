@@ -1,8 +1,8 @@
 //! Makes the document of a proposal from what its author has written.
 
+mod completion;
 mod drafts;
 mod options;
-mod threshold;
 mod tiers;
 
 use std::collections::BTreeMap;
@@ -25,7 +25,7 @@ pub use tiers::TieredDocument;
 pub const DOCUMENT_BYTES_MAX: usize = 64 * 1024;
 
 /// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds a salt,
-/// and the threshold and the number of rounds if the category needs them.
+/// and the [missing fields](Document::missing_fields).
 pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) -> Result<String, ClientError> {
     let document = canonical(text)?;
     if document.len() > DOCUMENT_BYTES_MAX {
@@ -40,7 +40,7 @@ pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) 
         Some(space) => Document::with_space(&document, &space),
         None => document,
     };
-    let document = threshold::complete(client, document).await?;
+    let document = completion::complete(client, document).await?;
     // A document that leaves no room for a salt is still accepted.
     let salt = salt_for(client, &document).await?;
     let salted = salt.and_then(|salt| with_salt(&document, &salt)).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);

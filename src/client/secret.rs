@@ -1,7 +1,7 @@
 //! Encrypts ballots in secret votes.
 
 use aegis_answers::proposals::{BallotForm as SignedForm, KeyCertificateBody};
-use aegis_crypto::secret::{BallotContext, BallotSeed, ChoiceRule, EncryptBallotError, EncryptedBallot};
+use aegis_crypto::secret::{BallotContext, BallotSeed, EncryptBallotError, EncryptedBallot};
 use aegis_crypto::{Committee, Signatures};
 use aegis_ledger::{AgentId, BallotAnswer, BallotForm, Choice, KeyCertificate, KeyCertificateError, Terms};
 
@@ -64,13 +64,11 @@ pub(crate) fn encrypt(
 /// Returns for each option whether the answer chooses it.
 fn choices(form: &BallotForm, said: &BallotAnswer) -> Result<Vec<bool>, EncryptionError> {
     let is_option = |name: &str| form.options.iter().any(|option| option == name);
+    // Without a ciphertext for an abstention, a ballot abstains by approving nothing.
+    let abstention = Vec::from_iter(Some(Choice::Abstain.as_str()).filter(|it| is_option(it)));
     let chosen = match said {
-        // A ballot that approves nothing abstains.
-        BallotAnswer::Choice(choice)
-            if form.rule != ChoiceRule::ExactlyOne && Choice::parse(choice) == Some(Choice::Abstain) =>
-        {
-            Vec::new()
-        }
+        BallotAnswer::Choice(choice) if Choice::parse(choice) == Some(Choice::Abstain) => abstention,
+        BallotAnswer::Approvals(options) if options.is_empty() => abstention,
         BallotAnswer::Choice(choice) if is_option(choice) => vec![choice.as_str()],
         BallotAnswer::Choice(choice) => {
             vec![Choice::parse(choice).map_or(choice.as_str(), |side| side.as_str())]
@@ -91,7 +89,7 @@ fn choices(form: &BallotForm, said: &BallotAnswer) -> Result<Vec<bool>, Encrypti
 #[cfg(test)]
 mod tests {
     use aegis_crypto::Digest;
-    use aegis_crypto::secret::JointKey;
+    use aegis_crypto::secret::{ChoiceRule, JointKey};
 
     use super::*;
 
@@ -112,6 +110,7 @@ mod tests {
         let drinks = form(ChoiceRule::ExactlyOne, &["milk", "tea", "abstain"]);
         let approved = form(ChoiceRule::Any, &["milk", "tea"]);
         let limited = form(ChoiceRule::AtMost(1), &["milk", "tea"]);
+        let proven = form(ChoiceRule::SomeOrNone(2), &["milk", "tea", "abstain"]);
         let several =
             |options: &[&str]| BallotAnswer::Approvals(options.iter().map(|&option| option.to_owned()).collect());
         for (form, said, expected) in [
@@ -122,6 +121,9 @@ mod tests {
             (&approved, "abstain".into(), vec![false, false]),
             (&limited, "abstain".into(), vec![false, false]),
             (&approved, several(&["tea", "milk"]), vec![true, true]),
+            (&proven, several(&["tea", "milk"]), vec![true, true, false]),
+            (&proven, several(&[]), vec![false, false, true]),
+            (&proven, "abstain".into(), vec![false, false, true]),
         ] {
             assert_eq!(choices(form, &said).unwrap(), expected, "{said:?}");
         }
@@ -150,6 +152,7 @@ mod tests {
             electorate_root: Digest::ZERO,
             deadline_ms: 0,
             joint_key: None,
+            proves_abstentions: false,
         };
         assert_eq!(certificate_of(&terms, None), Ok(None));
         terms.joint_key = Some(form(ChoiceRule::Any, &[]).key);

@@ -12,6 +12,8 @@ use crate::{Config, NodeConfig};
 /// Values by their keys, such as `api.open_reads`. A missing key has its default.
 pub type Settings = BTreeMap<String, Value>;
 
+pub const OPEN_READS: &str = "api.open_reads";
+
 /// The part of a cluster to which a key belongs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Scope {
@@ -29,7 +31,7 @@ enum Scope {
 
 fn scope(key: &str) -> Option<Scope> {
     Some(match key {
-        "api.open_reads" | "api.plain_http" => Scope::Protection(json!(false)),
+        OPEN_READS | "api.plain_http" => Scope::Protection(json!(false)),
         "storage.encryption" => Scope::Protection(json!("required")),
         "cluster.level_max"
         | "api.origins"
@@ -110,12 +112,13 @@ fn blank() -> Config {
 }
 
 impl Config {
-    /// Returns the settings that matter to other nodes: those that differ from their defaults, and all files and
-    /// addresses. They contain no secret.
+    /// Returns the settings that matter to other nodes: those that differ from their defaults, and all protections,
+    /// files and addresses. They contain no secret.
     pub fn settings(&self) -> Settings {
         let (mut settings, defaults) = (self.values(), blank().values());
         settings.retain(|key, value| match scope(key) {
             Some(Scope::Identity) => false,
+            Some(Scope::Protection(_)) => true,
             Some(Scope::Machine) => !value.is_null(),
             _ => defaults.get(key) != Some(value),
         });

@@ -27,7 +27,7 @@ use serde::{Deserialize, Serialize};
 
 use toml::{Table, Value};
 
-pub use inheritance::{Inheritance, LeftSetting, Settings, SettingsReport, certificate_digests};
+pub use inheritance::{Inheritance, LeftSetting, OPEN_READS, Settings, SettingsReport, certificate_digests};
 use layers::Layers;
 
 pub use layers::{ConfigFault, Origin};
@@ -165,11 +165,11 @@ impl Default for ApiConfig {
             certificate: None,
             key: None,
             // Configurations from before Aegis had TLS keep working.
-            plain_http: true,
+            plain_http: false,
             origins: Vec::new(),
             public_url: None,
             trusted_proxies: Vec::new(),
-            open_reads: true,
+            open_reads: false,
             connections_max: 4_096,
             header_bytes_max: 16 * 1024,
             // Most load balancers keep idle connections for a minute. If the node closed one first, a request sent at
@@ -468,8 +468,8 @@ fn decoded(bytes: Vec<u8>) -> io::Result<String> {
     Ok(aegis_files::text::decode(&bytes, None)?)
 }
 
-/// The keys without a default value.
-const REQUIRED: [&str; 3] = ["id", "name", "admin_token_sha256"];
+/// The keys without a default value, and those that version 0.7.0 takes for true if they are missing.
+const ALWAYS_WRITTEN: [&str; 5] = ["id", "name", "admin_token_sha256", "open_reads", "plain_http"];
 
 impl Config {
     /// Creates a configuration in which all other keys have their default values.
@@ -518,7 +518,7 @@ impl Config {
         Self::read(path, [])
     }
 
-    /// Returns the text of a configuration file. It leaves out keys that have their default values.
+    /// Returns the text of a configuration file. It leaves out most keys that have their default values.
     pub fn to_toml(&self) -> Result<String, toml::ser::Error> {
         let defaults = Self::new(self.node.clone(), self.cluster.admin_token_sha256);
         let defaults = Table::try_from(defaults)?;
@@ -527,7 +527,7 @@ impl Config {
             let (Value::Table(keys), Some(defaults)) = (section, defaults.get(name)) else {
                 return true;
             };
-            keys.retain(|key, value| REQUIRED.contains(&key) || defaults.get(key) != Some(value));
+            keys.retain(|key, value| ALWAYS_WRITTEN.contains(&key) || defaults.get(key) != Some(value));
             !keys.is_empty()
         });
         toml::to_string(&sections)

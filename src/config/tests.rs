@@ -126,7 +126,7 @@ fn environment_variables_override_the_file() {
         &[
             ("AEGIS__NODE__ID", "7"),
             ("AEGIS__API__LISTEN", "0.0.0.0:80"),
-            ("AEGIS__API__OPEN_READS", "false"),
+            ("AEGIS__API__OPEN_READS", "true"),
             ("AEGIS__LOG__FORMAT", "json"),
             ("AEGIS__LOG__FILE", "aegis.log"),
         ],
@@ -134,7 +134,7 @@ fn environment_variables_override_the_file() {
     .unwrap();
     assert_eq!(config.node.id, 7);
     assert_eq!(config.api.listen.to_string(), "0.0.0.0:80");
-    assert!(!config.api.open_reads);
+    assert!(config.api.open_reads);
     assert_eq!(config.log.format, LogFormat::Json);
     assert_eq!(config.log.file, Some("aegis.log".into()));
 }
@@ -336,7 +336,6 @@ fn a_written_configuration_omits_default_values() {
     config.cluster.members = vec![member(1, "a", false), member(2, "b", true)];
     config.cluster.level = Some(2);
     config.api.listen = "10.0.0.2:8003".parse().unwrap();
-    config.api.plain_http = false;
     config.committee.trial_keys = vec!["1.pem".into(), "2.pem".into()];
     config.committee.quiet_ms = 100;
     let text = config.to_toml().unwrap();
@@ -366,6 +365,7 @@ witness = true
 [api]
 listen = \"10.0.0.2:8003\"
 plain_http = false
+open_reads = false
 
 [committee]
 trial_keys = [\"1.pem\", \"2.pem\"]

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use aegis_crypto::Digest;
-use aegis_drafts::{Crdt, DraftState, Shared, VersionVector};
-use aegis_ledger::{AgentId, ProposalNo};
+use aegis_drafts::{Crdt, DraftAge, DraftState, Shared, VersionVector};
+use aegis_ledger::{AgentId, Archive, ArchiveError, ProposalNo, query};
 
 use crate::key::ObjectKey;
 
@@ -22,7 +22,7 @@ pub struct ObjectSummary {
     /// The position of the object's last change among all changes since the node started. Positions follow the clock, so
     /// they have gaps.
     pub sequence: u64,
-    pub(crate) expires_at_ms: Option<u64>,
+    age: Option<DraftAge>,
     pub(crate) digest: Digest,
     pub(crate) clock: VersionVector,
 }
@@ -36,7 +36,7 @@ impl ObjectSummary {
             authors: crdt.authors().into_iter().cloned().collect(),
             changed_at_ms: crdt.changed_at_ms(),
             sequence,
-            expires_at_ms: None,
+            age: None,
             digest: crdt.digest(),
             clock: crdt.clock().clone(),
         };
@@ -46,7 +46,7 @@ impl ObjectSummary {
                     summary.is_live = true;
                     summary.owner = Some(draft.owner().clone());
                     summary.proposal = draft.submission().map(|submission| submission.proposal);
-                    summary.expires_at_ms = Some(draft.expires_at_ms());
+                    summary.age = Some(draft.age());
                 }
             }
             ObjectKey::Thread(proposal) => {
@@ -58,7 +58,12 @@ impl ObjectSummary {
         summary
     }
 
-    pub(crate) fn has_expired(&self, now_ms: u64) -> bool {
-        self.expires_at_ms.is_some_and(|end| end <= now_ms)
+    pub(crate) fn has_expired(&self, tables: &dyn Archive, now_ms: u64) -> Result<bool, ArchiveError> {
+        let (Some(age), Some(owner)) = (self.age, &self.owner) else {
+            return Ok(false);
+        };
+        let has_ended = |retention_days| age.expires_at_ms(retention_days).is_some_and(|end| end <= now_ms);
+        // Most drafts are too young for any rule.
+        Ok(has_ended(Some(0)) && has_ended(query::retention_days(tables, owner)?))
     }
 }

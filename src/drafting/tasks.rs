@@ -131,15 +131,22 @@ impl Drafting {
 
     async fn expire(&self) -> Result<(), DraftingError> {
         let now_ms = self.cluster.now_ms();
+        let tables = self.cluster.tables();
         let list = move |objects: &mut Objects| {
-            let expired = objects.live().filter(|(_, it)| it.has_expired(now_ms));
-            Ok(expired.map(|(key, _)| key.clone()).collect::<Vec<_>>())
+            let mut expired = Vec::new();
+            for (key, summary) in objects.live() {
+                if summary.has_expired(&*tables, now_ms)? {
+                    expired.push(key.clone());
+                }
+            }
+            Ok(expired)
         };
         for key in self.worker.read(list).await? {
             // A deletion wins on all nodes, so this node first makes sure that it has missed no recent edit.
             self.fetch_unless(&key, |_| false).await?;
+            let tables = self.cluster.tables();
             let delete = move |objects: &mut Objects| match objects.summary(&key) {
-                Some(it) if it.has_expired(now_ms) => objects.commit(&key, &Delta::deletion()),
+                Some(it) if it.has_expired(&*tables, now_ms)? => objects.commit(&key, &Delta::deletion()),
                 _ => Ok(()),
             };
             self.worker.read(delete).await?;

@@ -12,10 +12,11 @@ use crate::comments::{self, Actor, NewComment, check_request};
 use crate::crdt::{Crdt, Delta, OperationBuilder, Writer};
 use crate::edit::{TextChange, TextEdit};
 use crate::entries::{DraftSubmission, KeptCopy, MapEntry, MapKey, RegisterName, StoredSuggestion, Texts};
+use crate::expiry::DraftAge;
 use crate::ids::{DraftId, DraftText, NoteId};
 use crate::limits::{
-    CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, EDITORS_MAX, EDITS_MAX, KEPT_AFTER_SUBMISSION_MS, KEPT_COPIES_MAX,
-    KEPT_WHILE_IDLE_MS, SET_ITEMS_MAX, SINGLE_TAGS_MAX, TEXT_BYTES_MAX,
+    CHARACTERS_DELETED_MAX, CHARACTERS_TYPED_MAX, EDITORS_MAX, EDITS_MAX, KEPT_COPIES_MAX, SET_ITEMS_MAX,
+    SINGLE_TAGS_MAX, TEXT_BYTES_MAX,
 };
 use crate::refusal::{DraftRefusal, check_count, check_size, require};
 use crate::rga::{Rga, Splice, TextOp};
@@ -125,10 +126,10 @@ impl<'a> DraftState<'a> {
         self.created_at_ms
     }
 
-    pub fn expires_at_ms(&self) -> u64 {
+    pub fn age(&self) -> DraftAge {
         match self.submission() {
-            Some(submission) => submission.at_ms.saturating_add(KEPT_AFTER_SUBMISSION_MS),
-            None => self.crdt.changed_at_ms().saturating_add(KEPT_WHILE_IDLE_MS),
+            Some(submission) => DraftAge::Submitted { at_ms: submission.at_ms },
+            None => DraftAge::Open { changed_at_ms: self.crdt.changed_at_ms() },
         }
     }
 

@@ -29,8 +29,9 @@ pub const REQUESTS_REMEMBERED: usize = 256;
 pub const DRAFTS_PER_OWNER_MAX: usize = 20;
 pub const SHARED_PER_SPACE_MAX: usize = 1_000;
 
-const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+pub(crate) const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 pub const KEPT_AFTER_SUBMISSION_MS: u64 = 30 * DAY_MS;
+/// In a space with a retention rule, an unsubmitted draft is kept at least this long after its last change.
 pub const KEPT_WHILE_IDLE_MS: u64 = 180 * DAY_MS;
 
 /// A merge may exceed a limit on characters by this factor. Honest nodes stay below it, even if each of them has filled

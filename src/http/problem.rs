@@ -19,8 +19,9 @@ pub enum HttpRefusal {
     )]
     TooManyConnections,
     #[error(
-        "connections from other machines need TLS: write https:// instead of http://, \
-         and trust the cluster's ca.pem (the setting `api.plain_http = true` allows both)"
+        "connections from other machines need TLS: write https:// instead of http://, and trust the cluster's \
+         ca.pem (the setting `api.plain_http = true` allows both). If this request had a token, others may have read it: \
+         replace it"
     )]
     HttpsRequired,
     #[error("send the body as JSON, with the header `Content-Type: application/json`")]

@@ -76,7 +76,7 @@ pub use authority::signed::{
 };
 pub use count::{TieRule, Winners};
 pub use decisions::after::{EffectivenessRecord, RulingRecord};
-pub use decisions::proposals::threshold::ThresholdNeeds;
+pub use decisions::proposals::completion::MissingFields;
 pub use decisions::trial::{Trial, TrialAnswer};
 pub use decisions::truth::{TrueAnswer, TruthRecord};
 pub use detection::{

@@ -72,6 +72,24 @@ impl BackupHead {
     }
 }
 
+/// Returns true if the file begins like a backup.
+pub fn is_backup(path: &Path) -> bool {
+    let mut start = [0; MAGIC.len()];
+    File::open(path).and_then(|mut file| file.read_exact(&mut start)).is_ok() && start == *MAGIC
+}
+
+/// Reads a small part of a backup, and checks the whole file. The error is `NotFound` if the backup lacks the part.
+pub fn read_part(path: &Path, wanted: BackupPart) -> io::Result<String> {
+    let (mut reader, _) = BackupReader::new(File::open(path)?)?;
+    let mut text = None;
+    while let Some(part) = reader.next_part()? {
+        if part == wanted {
+            text = Some(io::read_to_string(&mut reader)?);
+        }
+    }
+    text.filter(|_| !reader.failed().contains(&wanted)).ok_or_else(|| ErrorKind::NotFound.into())
+}
+
 /// The bytes that are written to it belong to the part that was begun last.
 pub struct BackupWriter<W> {
     output: W,

@@ -170,7 +170,6 @@ impl ClusterFolder {
         for id in self.node_ids()? {
             let config = self.read_node_config(id)?;
             let founders = config.cluster.members.into_iter().map(|founder| (founder.id, founder.api_address));
-            register.plain_http = config.api.plain_http;
             let own = (id, config.api.listen.to_string());
             for (id, api_address) in std::iter::once(own).chain(founders) {
                 let node = RecordedNode { api_address, ..RecordedNode::default() };
@@ -374,7 +373,6 @@ impl ClusterFolder {
             genesis,
             authority,
             admin_token: Digest::of(token.as_bytes()),
-            plain_http: false,
             names: Vec::new(),
             seat_keys,
         })
@@ -391,13 +389,11 @@ impl ClusterFolder {
             secret::create_public(&path, authority.certificate.as_bytes())?;
             authority
         };
-        let Register { plain_http, names, .. } = self.register()?;
         Ok(NodeFolderInput {
             genesis,
             authority,
             admin_token: self.admin_token_digest()?,
-            plain_http,
-            names,
+            names: self.register()?.names,
             seat_keys: Vec::new(),
         })
     }
@@ -408,7 +404,6 @@ struct NodeFolderInput {
     genesis: Genesis,
     authority: Credential,
     admin_token: Digest,
-    plain_http: bool,
     names: Vec<String>,
     /// The seats in a new genesis document, each with its node and key. Empty for an existing cluster, where only the
     /// nodes have these keys.
@@ -424,7 +419,7 @@ impl NodeFolderInput {
         let names = if node.names.is_empty() { &self.names } else { &node.names };
         let hosts = [std::slice::from_ref(&node.host), names].concat();
         self.certify(dir, node.id, &hosts, node.own_keys.as_ref())?;
-        let config = node.config(self.admin_token, self.plain_http, founders);
+        let config = node.config(self.admin_token, founders);
         let config = config.to_toml().context("cannot write the node's configuration")?;
         let config = format!(
             "# Node {} of a cluster made by `aegis init`. Every key is explained in\n\

@@ -23,7 +23,7 @@ mod writes;
 pub use aegis_drafting::merge_deletion_lists;
 pub use aegis_node::stopped::{aside_name, store_folder};
 pub use aegis_raft::restores_before;
-pub use backup_file::{BackupHead, BackupPart, BackupReader, BackupWriter};
+pub use backup_file::{BackupHead, BackupPart, BackupReader, BackupWriter, is_backup, read_part};
 pub use counted::{ByteProgress, CountedBytes};
 pub use lists::{deleted_drafts, erased_texts};
 pub use log_end::LogEnd;

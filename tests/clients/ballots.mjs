@@ -8,7 +8,8 @@ import { ballotCode, contextDigest, encryptBallot, encryptWithScalars, verifyBal
 
 const SEED = Uint8Array.from(Array(16).keys());
 const vectors = JSON.parse(readFileSync(new URL('../data/secret-ballots.json', import.meta.url), 'utf8'));
-const [validBallots, invalidBallots] = ['ballots', 'invalid_ballots'].map((name) => [...vectors[name], ...vectors.with_limit[name]]);
+const groups = [vectors, vectors.with_limit, vectors.with_abstention];
+const [validBallots, invalidBallots] = ['ballots', 'invalid_ballots'].map((name) => groups.flatMap((it) => it[name]));
 const bytes = (hex) => Uint8Array.from(Buffer.from(hex, 'hex'));
 const contextOf = ({ context: { voting_digest: votingDigest, ...context } }) => ({ votingDigest, ...context });
 
@@ -45,7 +46,7 @@ for (const key of ['00'.repeat(32), '01'.repeat(32), `${context.key}00`, context
   await assert.rejects(encryptBallot({ ...context, key }, 'any', [true], SEED), Invalid);
 }
 
-for (const { seeded } of [vectors, vectors.with_limit]) {
+for (const { seeded } of groups) {
   const made = await encryptBallot(contextOf(seeded), seeded.rule, seeded.choices, bytes(seeded.seed.replaceAll('-', '')));
   assert.deepEqual([Buffer.from(made).toString('hex'), await ballotCode(made)], [seeded.ballot, seeded.code]);
 }

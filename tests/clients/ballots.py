@@ -12,13 +12,14 @@ sys.path.insert(0, str(Path(__file__).parents[2] / "clients/python"))
 from aegis_ledger import Invalid  # noqa: E402
 from aegis_ledger.ristretto import Point  # noqa: E402
 from aegis_ledger.secret import (  # noqa: E402
-    AtMost, BallotContext, ChoiceRule, ballot_code, encrypt_ballot, encrypt_with_scalars, verify_ballot,
+    AtMost, BallotContext, ChoiceRule, SomeOrNone, ballot_code, encrypt_ballot, encrypt_with_scalars,
+    verify_ballot,
 )  # fmt: skip
 
 SEED = bytes(range(16))
 vectors = json.loads((Path(__file__).parents[1] / "data/secret-ballots.json").read_text())
-limited = vectors["with_limit"]
-valid, invalid = (vectors[name] + limited[name] for name in ("ballots", "invalid_ballots"))
+groups = [vectors, vectors["with_limit"], vectors["with_abstention"]]
+valid, invalid = ([it for group in groups for it in group[name]] for name in ("ballots", "invalid_ballots"))
 
 
 def context_of(vector: dict[str, Any]) -> BallotContext:
@@ -27,7 +28,8 @@ def context_of(vector: dict[str, Any]) -> BallotContext:
 
 
 def rule_of(vector: dict[str, Any]) -> ChoiceRule:
-    return AtMost(**vector["rule"]) if isinstance(vector["rule"], dict) else vector["rule"]
+    rule = vector["rule"]
+    return (AtMost if "at_most" in rule else SomeOrNone)(**rule) if isinstance(rule, dict) else rule
 
 
 def must_fail(kind: type[Exception], reason: str, call: Callable[[], object]) -> None:
@@ -65,7 +67,7 @@ for limit in (-1, 1, 3, 1_000_000):
 for no_key in ("00" * 32, "01" * 32, context.key + "00"):
     must_fail(Invalid, no_key, lambda: encrypt_ballot(context._replace(key=no_key), "any", [True], SEED))
 
-for seeded in (vectors["seeded"], limited["seeded"]):
+for seeded in (group["seeded"] for group in groups):
     seed = bytes.fromhex(seeded["seed"].replace("-", ""))
     ballot = encrypt_ballot(context_of(seeded), rule_of(seeded), seeded["choices"], seed)
     assert (ballot.hex(), ballot_code(ballot)) == (seeded["ballot"], seeded["code"])

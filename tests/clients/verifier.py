@@ -28,8 +28,9 @@ def ballot_of(vector: dict[str, Any]) -> Ballot:
     context = context_of(named["cluster"], proposal, named["voting_digest"], round_, named["voter"], key)
     options = len(vector["choices"]) if "choices" in vector else int(vector["options"])
     rule = vector["rule"]
-    limit = 0 if isinstance(rule, str) else int(rule["at_most"])
-    return Ballot(bytes.fromhex(vector["ballot"]), context, key, options, rule == "exactly_one", limit)
+    limit = 0 if isinstance(rule, str) else int(*rule.values())
+    form = options, rule == "exactly_one", limit, "some_or_none" in rule
+    return Ballot(bytes.fromhex(vector["ballot"]), context, key, *form)
 
 
 def check_points() -> None:
@@ -40,10 +41,11 @@ def check_points() -> None:
 
 
 def check_ballots() -> None:
-    for vector in VECTORS["ballots"] + VECTORS["with_limit"]["ballots"]:
+    groups = [VECTORS, VECTORS["with_limit"], VECTORS["with_abstention"]]
+    for vector in (it for group in groups for it in group["ballots"]):
         assert ballot_of(vector).context.hex() == vector["context_digest"]
         assert is_proved(ballot_of(vector)), vector["choices"]
-    for vector in VECTORS["invalid_ballots"] + VECTORS["with_limit"]["invalid_ballots"]:
+    for vector in (it for group in groups for it in group["invalid_ballots"]):
         assert not is_accepted(lambda: is_proved(ballot_of(vector))), vector["reason"]
 
 

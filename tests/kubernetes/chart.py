@@ -90,7 +90,13 @@ assert not [it for it in (CONFIG / "helm").rglob("*") if it.is_symlink()], "a co
 released = Path("tests/data/released/cc88a75/helm-values.yaml")
 gone = value_paths(json.loads(released.with_suffix(".schema.json").read_text())) - known
 assert not gone, gone
-assert rendered("--values", str(released), "--set", "image=aegis:1") == plain
+without_seats = rendered("--set", "image=aegis:1,committee=false")
+assert rendered("--values", str(released), "--set", "image=aegis:1") == without_seats
+for value, pods, options in (("null", 3, "--nodes 3 --witnesses 0"), ("false", 3, "--nodes 3 --no-committee"),
+                             ("true", 4, "--nodes 3 --witnesses 1")):
+    chosen = ("--set", f"image=aegis:1,committee={value}")
+    assert rendered(*chosen)["StatefulSet/aegis"]["spec"]["replicas"] == pods, value
+    assert f"aegis init --dir cluster {options} " in helm("install", "--dry-run=client", *chosen).stdout, value
 
 chart = yaml.safe_load((CONFIG / "helm/Chart.yaml").read_text())
 assert re.findall('(?m)^version = "(.*)"', Path("Cargo.toml").read_text()) == [chart["appVersion"]]

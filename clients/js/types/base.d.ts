@@ -11,7 +11,7 @@ export class BaseClient {
      * @param {string} [agent]
      * @param {Key} [key]
      * @param {{
-     *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean,
+     *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean, plainHttp?: string | readonly string[],
      *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
      * }} [options]
      */
@@ -20,6 +20,7 @@ export class BaseClient {
         token?: string;
         timeoutS?: number;
         acceptUncertified?: boolean;
+        plainHttp?: string | readonly string[];
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     });
     /**
@@ -289,7 +290,7 @@ export type Asked = {
 };
 /**
  * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
- * a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `'4/5'`, raises the share that `for`
+ * a budget. A tie decides nothing, unless `tie` is `by_id`. `threshold`, like `'4/5'`, raises the share that `for`
  * must reach.
  */
 export type Counting = {

@@ -10,6 +10,7 @@ export class Drafts {
         token?: string;
         timeoutS?: number;
         acceptUncertified?: boolean;
+        plainHttp?: string | readonly string[];
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     } | undefined);
     /**
@@ -148,6 +149,7 @@ export class SharedState {
         token?: string;
         timeoutS?: number;
         acceptUncertified?: boolean;
+        plainHttp?: string | readonly string[];
         fetch?: (url: string, options: RequestInit) => Promise<Response>;
     } | undefined);
     /** Lists the names and types. */

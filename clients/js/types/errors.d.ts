@@ -9,6 +9,9 @@ export class AegisError extends Error {
 /** The text does not contain a private Ed25519 key. */
 export class BadKey extends AegisError {
 }
+/** A credential would cross a network without TLS. It was not sent. */
+export class Unencrypted extends AegisError {
+}
 /** A node shows one text and asks you to sign another. Nothing was signed. */
 export class Mismatch extends AegisError {
 }

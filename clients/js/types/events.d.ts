@@ -7,17 +7,17 @@
  *
  * `from` is the position of the first event, like `17.0`; `0.0` is the beginning, and the default is the next new
  * event. `proposal` limits the events to one proposal, and `signal` stops the generator. It throws `Refused` if no
- * node will ever answer, for example because a token is missing, and `Invalid` for an event that it cannot read.
+ * node will ever answer, and `Invalid` for an event that it cannot read. Unless the cluster is public, give a `token`, or
+ * an `agent` and its `key`.
  * @param {string | string[]} endpoints
- * @param {{ token?: string, from?: string, proposal?: string, signal?: AbortSignal }} [options]
+ * @param {{ from?: string, proposal?: string, signal?: AbortSignal } & import('./credentials.js').CredentialOptions} [options]
  * @returns {AsyncGenerator<Event, void, void>}
  */
-export function follow(endpoints: string | string[], { token, from, proposal, signal }?: {
-    token?: string;
+export function follow(endpoints: string | string[], { from, proposal, signal, ...identity }?: {
     from?: string;
     proposal?: string;
     signal?: AbortSignal;
-}): AsyncGenerator<Event, void, void>;
+} & import("./credentials.js").CredentialOptions): AsyncGenerator<Event, void, void>;
 /**
  * An event, as `GET /events` sends it.
  */

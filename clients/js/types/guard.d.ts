@@ -8,6 +8,7 @@
  * @property {number} [need] all by default
  * @property {number} [withinS] the time that approvers have to answer
  * @property {readonly string[]} [secret] names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
+ * @property {readonly string[]} [secretIfPresent] like `secret`, for arguments that a call may lack
  * @property {number} [waitS] after this time, a call throws `Pending`
  * @property {boolean} [acceptFewerNodes] accept that the client has too few endpoints to rule out a second run
  */
@@ -51,6 +52,10 @@ export type GuardTerms = {
      * names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
      */
     secret?: readonly string[] | undefined;
+    /**
+     * like `secret`, for arguments that a call may lack
+     */
+    secretIfPresent?: readonly string[] | undefined;
     /**
      * after this time, a call throws `Pending`
      */

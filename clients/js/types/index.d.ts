@@ -14,5 +14,5 @@ export type Turn = import("./panel.js").Turn;
 export type Request = import("./errors.js").Request;
 export type Decision = import("./verifying.js").Decision;
 export { Drafts, SharedState } from "./drafts.js";
-export { AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved } from "./errors.js";
+export { AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unencrypted, Unserved } from "./errors.js";
 export { askPanel, giveTruth } from "./panel.js";

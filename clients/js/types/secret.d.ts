@@ -61,10 +61,12 @@ export type BallotContext = {
 };
 /**
  * How many options a voter may choose: exactly one, where abstaining is an option too, any number, or any number up to a
- * limit.
+ * limit. With `some_or_none`, it is from one option up to a limit, or only the last one, which is the abstention.
  */
 export type ChoiceRule = "exactly_one" | "any" | {
     at_most: number;
+} | {
+    some_or_none: number;
 };
 /**
  * An encrypted ballot in base64url, the code by which its voter recognises it, and the seed, which reveals the answer.

@@ -6,7 +6,7 @@ from .client import Client, Proposal, Receipt
 from .drafts import Drafts, SharedState
 from .errors import (
     AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Request,
-    Unanswered, Undecided, Unserved,
+    Unanswered, Undecided, Unencrypted, Unserved,
 )  # fmt: skip
 from .panel import PanelDecision, Question, Reply, Turn, ask_panel, give_truth
 from .signing import Key
@@ -16,5 +16,5 @@ __all__ = [
     "AegisError", "AlreadyUsed", "Approvers", "Asked", "AsyncClient", "BadKey", "Client", "Decision", "Drafts",
     "Inconclusive", "Invalid", "Key", "Mismatch", "NotApproved", "PanelDecision", "Pending", "Proposal",
     "Question", "Receipt", "Refused", "Reply", "Request", "SharedState", "Turn", "Unanswered", "Undecided",
-    "Unserved", "ask_panel", "give_truth", "verify",
+    "Unencrypted", "Unserved", "ask_panel", "give_truth", "verify",
 ]  # fmt: skip

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import dataclasses
-import warnings
 from datetime import date, time
 from decimal import Decimal
 from enum import Enum
 from pathlib import PurePath
-from typing import Any, Iterable
+from typing import Any, Container, Iterable
 from uuid import UUID
 
 from .approvals import keyed
@@ -26,18 +25,20 @@ def path_of(secret: str) -> list[str]:
     return [step.replace("~1", "/").replace("~0", "~") for step in secret.split("/")[1:]]
 
 
-def describe(key: Key | None, tool: str, arguments: dict[str, Any], secrets: Iterable[str]) -> dict[str, Any]:
+def describe(
+    key: Key | None, tool: str, arguments: dict[str, Any], secrets: Iterable[str], may_be_absent: Container[str]
+) -> dict[str, Any]:
     classes: list[str] = []
     shown, hidden = {name: _as_json(name, value, classes) for name, value in arguments.items()}, {}
     for secret in secrets:
-        if path_of(secret)[0] in shown and (place := _place_of(secret, shown)):
+        if path_of(secret)[0] in shown and (place := _place_of(secret, shown, secret in may_be_absent)):
             holder, step = place
             hidden[secret], holder[step] = keyed(key, "secret", [secret, holder[step]]), HIDDEN
     further = {"hidden": hidden, "classes": classes}
     return {"tool": tool, "arguments": shown, **{name: value for name, value in further.items() if value}}
 
 
-def _place_of(secret: str, value: Any) -> tuple[Any, str | int] | None:
+def _place_of(secret: str, value: Any, may_be_absent: bool) -> tuple[Any, str | int] | None:
     """Returns the object or the list that holds a secret, and its key."""
     place: tuple[Any, str | int] | None = None
     for step in path_of(secret):
@@ -47,8 +48,12 @@ def _place_of(secret: str, value: Any) -> tuple[Any, str | int] | None:
         if not is_index and not isinstance(value, dict):
             raise TypeError(f"an argument must be an object, since {secret} is kept from the approvers")
         if (int(step) >= len(value)) if is_index else (step not in value):
-            warnings.warn(f"no argument matches the secret {secret}; if it is misspelt, approvers see the value")
-            return None
+            if may_be_absent:
+                return None
+            raise TypeError(
+                f"no argument matches the secret {secret}, so approvers might see its value; correct the name, or "
+                "put it under secret_if_present"
+            )
         place = value, int(step) if is_index else step
         value = value[place[1]]
     return place

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import os
 import random
 import re
 import secrets
@@ -18,6 +19,7 @@ from urllib.parse import quote, urlsplit
 
 from .approvals import Approvers, Asked, is_own, is_request_for, run_of, seconds_of
 from .connections import ANSWER_S, Connections
+from .credentials import check_credential_to, sign_pass
 from .errors import (
     AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved,
 )  # fmt: skip
@@ -59,8 +61,8 @@ ERASED_TITLE = '"title":"(erased)"'
 
 UNREVIEWED = "secret votes are an experiment, and their proofs are not yet reviewed"
 UNVERIFIED_COMMITTEE = (
-    "the key of this secret vote was only checked against the committee that the node names; to rule out that "
-    f"the node can read your choice, give the client a `genesis` document that names a committee; {UNREVIEWED}"
+    "the node could name a key with which it can read your choice; give the client a `genesis` document that "
+    "names a committee, or take the node's word with accept_uncertified=True"
 )
 NO_COMMITTEE = (
     "this cluster has no committee, so nothing proves its decisions; to take the nodes' word, create the "
@@ -95,13 +97,17 @@ class Client:
     `endpoints` are nodes like `http://127.0.0.1:8003`, as a list or separated by commas. `genesis` is the text
     of the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents
     signatures for another cluster. `timeout_s` is the time in which one of the nodes must answer; with 0 each
-    node is asked once. With `accept_uncertified`, the nodes of a cluster without a committee are believed.
+    node is asked once. With `accept_uncertified`, the nodes are believed if `genesis` names no committee: about
+    the key of a secret vote, and about decisions if the cluster has no committee.
+
+    An agent with a key needs no `token` to read and vote. Credentials go to other machines only over TLS, or to
+    the hosts in `plain_http`, by default those in the variable `AEGIS_PLAIN_HTTP`.
     """
 
     def __init__(
         self, endpoints: str | Sequence[str], agent: str = "", key: Key | None = None, *,
         genesis: str = "", token: str = "", timeout_s: float = 30, ca_file: str | None = None,
-        accept_uncertified: bool = False,
+        accept_uncertified: bool = False, plain_http: str | Sequence[str] = "",
     ) -> None:  # fmt: skip
         self.accept_uncertified = accept_uncertified
         self.agent, self.key, self.genesis, self.timeout_s = agent, key, genesis, timeout_s
@@ -109,7 +115,11 @@ class Client:
         for node in self._nodes:
             if not re.fullmatch(r"https?://[^/?#@\s]+(/[^?#@\s]*)?", node):
                 raise ValueError(f"{node!r} is not an endpoint like http://127.0.0.1:8003")
-        self._headers = {"Authorization": f"Bearer {token.strip()}"} if token else {}
+        self._plain_http = _listed(plain_http or os.environ.get("AEGIS_PLAIN_HTTP", ""))
+        self._headers: dict[str, str] = {}
+        self._signs_passes = not token
+        if token:
+            self._authorize(f"Bearer {token.strip()}")
         tls = None
         if any(node.startswith("https:") for node in self._nodes):
             tls = ssl.create_default_context()
@@ -117,7 +127,6 @@ class Client:
                 tls.load_verify_locations(ca_file)
         self._connections = Connections(tls)
         self._has_served = False
-        self._has_warned = False
         self._cluster = sha256(genesis) if genesis else ""
 
     # Reading
@@ -231,11 +240,10 @@ class Client:
         if proposal.terms.get("joint_key"):
             if reason is not None or confidence not in (None, 1):
                 raise ValueError("this vote is secret, so leave out `reason` and `confidence`")
+            if not self._knows_committee() and not self.accept_uncertified:
+                raise ValueError(UNVERIFIED_COMMITTEE)
             limit = _setting(proposal.document, "choose")
             encrypted, code = encrypt_answer(proposal.ballot, proposal.terms, self.agent, answer, limit)
-            if not self._has_warned and not self._knows_committee():
-                warnings.warn(UNVERIFIED_COMMITTEE, stacklevel=2)
-                self._has_warned = True
             ballot = {**proposal.ballot, "encrypted": encrypted, "confidence": "1"}
             vote = self._send_signed("/votes", "aegis-vote+jws", ballot, {"proposal_id": proposal.id})["vote_id"]
             return Receipt(vote, code[:SHORT_CODE_CHARS]) if secret else vote
@@ -272,7 +280,7 @@ class Client:
         With `secret`, ballots are encrypted. This is an experiment: the proofs are not yet reviewed.
 
         `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares
-        leave of a budget. With the `tie` `undecided`, a tie decides nothing. `threshold`, like `"4/5"`, raises the
+        leave of a budget. A tie decides nothing, unless `tie` is `by_id`. `threshold`, like `"4/5"`, raises the
         share that `for` must reach. With `absent`, like `"1/10"`, each missing vote counts as this share of a vote
         against. With `hold_s`, the proposal is approved as soon as it has been passing for so many seconds.
 
@@ -715,7 +723,23 @@ class Client:
     def _read(self, path: str) -> str:
         return self._ask(Request("GET", path))
 
+    def _authorize(self, credential: str) -> None:
+        for node in self._nodes:
+            check_credential_to(node, self._plain_http)
+        self._headers = {"Authorization": credential}
+
     def _ask(self, request: Request, takers: int = 1) -> str:
+        """Sends a request, and once more with a new read pass if the node has asked for a credential."""
+        try:
+            return self._ask_in_turn(request, takers)
+        except Refused as refused:
+            needs_pass = refused.status == 401 and self._signs_passes and request.path != "/genesis"
+            if not (needs_pass and self.agent and self.key):
+                raise
+        self._authorize(f"Bearer {sign_pass(self.key, 'aegis-read+jws', self._id(), self.agent)}")
+        return self._ask_in_turn(request, takers)
+
+    def _ask_in_turn(self, request: Request, takers: int) -> str:
         """Asks one node after the other until `takers` of them have served, and returns the last answer."""
         takers = min(takers, len(self._nodes))
         end, is_in_doubt = time.monotonic() + self.timeout_s, False
@@ -824,7 +848,11 @@ def _with_needs(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mappin
     """Adds the fields that a document lacks. A node may name a threshold only where a low one is refused."""
     is_protected = document.get("category") not in (None, "standard")
     fields = ("max_rounds", "consensus_threshold") if is_protected else ("max_rounds",)
-    return {**document, **{it: needs[it] for it in fields if it in needs and document.get(it) is None}}
+    added = {it: needs[it] for it in fields if it in needs and document.get(it) is None}
+    if needs.get("tie"):
+        metadata = document.get("metadata") or {}
+        added["metadata"] = {**metadata, "aegis": {"tie": "undecided", **(metadata.get("aegis") or {})}}
+    return {**document, **added}
 
 
 def _with_tier(document: Mapping[str, Any], needs: Mapping[str, Any]) -> Mapping[str, Any]:

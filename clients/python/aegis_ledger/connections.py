@@ -12,6 +12,8 @@ from typing import Iterator, Union
 from urllib.parse import SplitResult, unquote, urlsplit
 from urllib.request import getproxies, proxy_bypass
 
+from .credentials import is_loopback
+
 CONNECT_S = 2
 # The longest time for a node to answer.
 ANSWER_S = 15
@@ -78,11 +80,11 @@ def proxy_to(url: SplitResult) -> SplitResult | None:
     """Returns the proxy for a node, from HTTPS_PROXY, HTTP_PROXY and NO_PROXY or the system's settings."""
     proxies, host = getproxies(), url.hostname or ""
     proxy = proxies.get(url.scheme)
-    if not proxy or host == "localhost" or proxy_bypass(url.netloc):
+    if not proxy or is_loopback(host) or proxy_bypass(url.netloc):
         return None
     with suppress(ValueError):
         address = ip_address(host)
-        if address.is_loopback or any(address in network for network in _networks(proxies.get("no", ""))):
+        if any(address in network for network in _networks(proxies.get("no", ""))):
             return None
     return urlsplit(proxy if "://" in proxy else f"http://{proxy}")
 

@@ -10,10 +10,9 @@ from typing import Any, Literal, Mapping, Sequence
 from urllib.parse import quote
 
 from .client import NEWS_S, PAUSE_S, Client, submit_completed
+from .credentials import sign_pass
 from .errors import Refused, Request
 from .signing import Key, sha256
-
-PASS_S = 3600
 
 Field = Literal["title", "text", "options"]
 SharedType = Literal["g_counter", "pn_counter", "or_set", "lww_register"]
@@ -42,11 +41,10 @@ class _Member:
         """Returns a client that sends a new draft pass, or the token if there is no key."""
         if self._client.key is None:
             return self._client
-        now = int(time.time())
-        claims = {"aud": self._client._id(), "sub": self._client.agent, "iat": now, "exp": now + PASS_S}
-        signed = self._client.key.sign("aegis-draft+jws", {**claims, "origin": ""})
+        signed = sign_pass(self._client.key, "aegis-draft+jws", self._client._id(), self._client.agent)
         client = copy.copy(self._client)
-        client._headers = {"Authorization": f"DraftPass {signed}"}
+        client._authorize(f"DraftPass {signed}")
+        client._signs_passes = False
         return client
 
     def _get(self, path: str, after: str = "") -> Any:

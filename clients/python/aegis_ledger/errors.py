@@ -25,6 +25,10 @@ class BadKey(AegisError):
     """The text does not contain a private Ed25519 key."""
 
 
+class Unencrypted(AegisError):
+    """A credential would cross a network without TLS. It was not sent."""
+
+
 class Mismatch(AegisError):
     """A node shows one text and asks you to sign another. Nothing was signed."""
 

@@ -55,6 +55,7 @@ class Guard:
     The approvers are those of a `rule`, or `need` of `of`, by default all. They have `within_s`. They see the
     `tool`, by default the function's module and name, and its arguments. They do not see the values of those under
     `secret`, but a change of one needs a new approval. The approval does not cover those under `omit`.
+    A call fails if it lacks a secret, unless that is under `secret_if_present`.
 
     A repeated call finds its open request. After `wait_s`, a call raises `Pending`. `name` gets the call's
     arguments, and returns a name such as the id of a tool call: a replay with that name never asks again.
@@ -69,7 +70,7 @@ class Guard:
         self, client: Requester, *, rule: str = "", of: str | Sequence[str] = (), need: int = 0,
         within_s: int = 1800, secret: Iterable[str] = (), omit: Iterable[str] = (), wait_s: float | None = None,
         name: Callable[..., str] | None = None, tool: str = "", accept_fewer_nodes: bool = False,
-        awaitable: bool = False,
+        awaitable: bool = False, secret_if_present: Iterable[str] = (),
     ) -> None:  # fmt: skip
         if len(client._nodes) < (needed := client._confirmations()) and not accept_fewer_nodes:
             raise ValueError(
@@ -78,7 +79,8 @@ class Guard:
             )
         self._client, self._wait_s, self._name, self._tool = client, wait_s, name, tool
         self._terms: dict[str, Any] = {"rule": rule, "of": of, "need": need, "within_s": within_s}
-        self._secret, self._omit, self._awaitable = sorted(secret), set(omit), awaitable
+        self._may_be_absent, self._omit, self._awaitable = set(secret_if_present), set(omit), awaitable
+        self._secret = sorted({*secret, *self._may_be_absent})
 
     def decorate(self, function: F) -> F:
         signature = inspect.signature(function)
@@ -115,7 +117,7 @@ class Guard:
         covered = {name: copy.deepcopy(it) for name, it in bound.arguments.items() if name not in self._omit}
         bound.arguments.update(covered)
         tool = self._tool or f"{function.__module__}.{function.__qualname__}"
-        return describe(self._client.key, tool, covered, self._secret)
+        return describe(self._client.key, tool, covered, self._secret, self._may_be_absent)
 
     def _request(self, action: dict[str, Any], name: str) -> Asked:
         """Returns the open request for a call, and asks if there is none."""

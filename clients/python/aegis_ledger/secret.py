@@ -6,7 +6,7 @@ from __future__ import annotations
 import hashlib
 import secrets
 from functools import lru_cache, reduce
-from typing import Any, Callable, Iterable, Literal, Mapping, NamedTuple, Sequence, Union
+from typing import Any, Callable, Iterable, Literal, Mapping, NamedTuple, Sequence, TypeVar, Union
 
 from .errors import Invalid
 from .ristretto import GENERATOR, IDENTITY_POINT, ORDER, Multiplier, Point
@@ -17,6 +17,8 @@ OPTIONS_MAX = 21
 SEED_BYTES = 16
 CODE_BYTES = 20
 
+T = TypeVar("T")
+
 
 class AtMost(NamedTuple):
     """The rule that a voter chooses any number of options up to a limit."""
@@ -25,7 +27,13 @@ class AtMost(NamedTuple):
 
 
 # How many options a voter may choose. With `exactly_one`, abstaining is an option too.
-ChoiceRule = Union[Literal["exactly_one", "any"], AtMost]
+class SomeOrNone(NamedTuple):
+    """The rule that a voter chooses from one option up to a limit, or only the last one, the abstention."""
+
+    some_or_none: int
+
+
+ChoiceRule = Union[Literal["exactly_one", "any"], AtMost, SomeOrNone]
 
 
 class BallotContext(NamedTuple):
@@ -96,14 +104,18 @@ def encrypt_answer(
     The options follow from the terms, and `limit` is the setting `choose` of the document. The digest in the
     claims covers both, so a node cannot exchange them.
     """
-    is_approval = terms["method"] == "approval"
     options = [option["id"] for option in terms["options"]]
-    if not is_approval:
+    rule: ChoiceRule = "exactly_one"
+    if terms.get("proves_abstentions"):
+        rule = SomeOrNone(limit or len(options))
+    elif terms["method"] == "approval":
+        rule = AtMost(limit) if limit else "any"
+    if rule == "exactly_one" or isinstance(rule, SomeOrNone):
         options += ["abstain"] if options else ["for", "against", "abstain"]
     chosen = [answer] if isinstance(answer, str) else list(answer)
-    if is_approval and answer == "abstain":
-        # A ballot that approves nothing abstains.
-        chosen = []
+    if chosen in ([], ["abstain"]):
+        # Without a ciphertext for an abstention, a ballot abstains by approving nothing.
+        chosen = [option for option in options if option == "abstain"]
     synonyms = {"approve": "for", "reject": "against"}
     chosen = [option if option in options else synonyms.get(str(option), option) for option in chosen]
     for option in chosen:
@@ -112,7 +124,6 @@ def encrypt_answer(
     proposal = int(claims["proposal"].removeprefix("prop_"))
     context = BallotContext(claims["aud"], proposal, claims["digest"], claims["round"], voter, terms["joint_key"])
     choices = [option in chosen for option in options]
-    rule: ChoiceRule = "exactly_one" if not is_approval else AtMost(limit) if limit else "any"
     ballot = encrypt_ballot(context, rule, choices, secrets.token_bytes(SEED_BYTES))
     return EncryptedAnswer(to_base64url(ballot), ballot_code(ballot))
 
@@ -149,7 +160,7 @@ def encrypt_with_scalars(
     _check_choices(rule, choices)
     g, k = _generator(), Multiplier(_read_key(context.key))
     options = [_Option(chosen, random(), random(), random(), random()) for chosen in choices]
-    count, blindings = sum(choices), sum(option.blinding for option in options)
+    count, blindings = sum(_summands(rule, choices)), sum(it.blinding for it in _summands(rule, options))
     # The statements about the sum are all simulated at first. The true one has the challenge 0 then.
     sums: dict[int, tuple[int, int]] = {}
     for number in _allowed_sums(rule):
@@ -195,7 +206,9 @@ def _check_choices(rule: ChoiceRule, choices: Sequence[bool]) -> None:
         raise ValueError(f"a ballot has 1 to {OPTIONS_MAX} options, not {len(choices)}")
     if rule == "exactly_one" and count != 1:
         raise ValueError(f"exactly one option must be chosen, not {count}")
-    limit = rule.at_most if isinstance(rule, AtMost) else len(choices)
+    if isinstance(rule, SomeOrNone) and (count == 0 or (count > 1 and choices[-1])):
+        raise ValueError("choose either options or the abstention")
+    limit = len(choices) if isinstance(rule, str) else rule[0]
     if not isinstance(limit, int) or limit > len(choices):
         raise ValueError(f"the limit of choices is {limit!r}, but the number of options is {len(choices)}")
     if count > limit:
@@ -203,10 +216,17 @@ def _check_choices(rule: ChoiceRule, choices: Sequence[bool]) -> None:
 
 
 def _allowed_sums(rule: ChoiceRule) -> Sequence[int]:
-    """The numbers of chosen options that the proof of the sum allows. With `any`, a ballot has no such proof."""
+    """The sums that the proof of the sum allows. With `any`, a ballot has no such proof."""
     if isinstance(rule, AtMost):
         return range(rule.at_most + 1)
+    if isinstance(rule, SomeOrNone):
+        return range(1, rule.some_or_none + 1)
     return [1] if rule == "exactly_one" else []
+
+
+def _summands(rule: ChoiceRule, items: Sequence[T]) -> list[T]:
+    """What the proof of the sum adds up. An abstention counts as often as the limit."""
+    return [*items, *[items[-1]] * (rule.some_or_none - 1 if isinstance(rule, SomeOrNone) else 0)]
 
 
 def verify_ballot(ballot: bytes, context: BallotContext, rule: ChoiceRule, options: int) -> None:
@@ -232,7 +252,7 @@ def verify_ballot(ballot: bytes, context: BallotContext, rule: ChoiceRule, optio
             yield k.times(response).minus(data.minus(g.times(number)).times(part))
 
     commitments = [point for ciphertext in zip(pads, data) for point in recompute(*ciphertext, (0, 1))]
-    commitments += recompute(_sum(pads), _sum(data), sums)
+    commitments += recompute(_sum(_summands(rule, pads)), _sum(_summands(rule, data)), sums)
     if _ballot_challenge(context, rule, b"".join(fields[:end]), commitments) != challenge:
         raise Invalid("the proof of the encrypted ballot is not valid for this voter and vote")
 
@@ -274,7 +294,7 @@ def _ballot_challenge(
     context: BallotContext, rule: ChoiceRule, ciphertexts: bytes, commitments: Iterable[Point]
 ) -> int:
     """Returns the challenge of a ballot's proof: a hash of everything that the proof is about."""
-    code = [2, rule.at_most] if isinstance(rule, AtMost) else [rule == "exactly_one"]
+    code = [rule == "exactly_one"] if isinstance(rule, str) else [2 if isinstance(rule, AtMost) else 3, rule[0]]
     hashed = [
         hashed_bytes(b"aegis/secret-ballot/proof/1"), context.digest(), bytes(code),
         hashed_bytes(ciphertexts), hashed_bytes(_encode(commitments)),

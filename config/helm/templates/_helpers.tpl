@@ -4,7 +4,6 @@
 {{- range list "settings" "podSecurityContext" "service" "ingress" "backup" "monitoring" "registrar" "notifier" "relay" "mirror" }}
 {{- $_ := set $.Values . (get $.Values . | default dict) }}
 {{- end }}
-{{- $_ := set .Values "committee" (.Values.committee | default false) }}
 {{- end }}
 
 {{- define "aegis.dropNulls" -}}
@@ -22,7 +21,12 @@
 {{- end }}
 
 {{- define "aegis.replicas" -}}
-{{ .Values.replicas | default (ternary 4 3 .Values.committee) }}
+{{ .Values.replicas | default (ternary 3 4 (not .Values.committee)) }}
+{{- end }}
+
+{{/* It is empty if there are no seats. */}}
+{{- define "aegis.hasSeats" -}}
+{{ if or .Values.committee (not (hasKey .Values "committee")) }}true{{ end }}
 {{- end }}
 
 {{- define "aegis.service" -}}

@@ -90,7 +90,7 @@ metadata:
 spec:
   maxUnavailable: 1
   # With a committee, a pod without a seat can be not ready, and still be needed for Raft's quorum.
-  unhealthyPodEvictionPolicy: {{ ternary "IfHealthyBudget" "AlwaysAllow" .Values.committee }}
+  unhealthyPodEvictionPolicy: {{ if include "aegis.hasSeats" . }}IfHealthyBudget{{ else }}AlwaysAllow{{ end }}
   selector: {matchLabels: {{ $labels }}}
 ---
 apiVersion: v1

@@ -21,7 +21,7 @@ pub struct NodeSettings {
     pub restores: u64,
     /// The node's number.
     pub node_id: NodeNumber,
-    /// The values that differ from their defaults, and all files and addresses, by keys such as `api.open_reads`.
+    /// The values that differ from their defaults, and all protections, files and addresses, by keys such as `api.open_reads`.
     pub settings: BTreeMap<String, Value>,
     /// A number that changes with the administrator's token.
     pub admin_token_check: u16,

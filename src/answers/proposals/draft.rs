@@ -2,7 +2,7 @@
 
 use aegis_ledger::{
     AnswerVisibility, CountingSettings, Interval, LedgerTime, Method, NONE_OPTION, OFFSET_CHANGES_MAX, OffsetChange,
-    OptionId, ProposalNo, ProposalType, ZoneOffsets,
+    OptionId, ProposalNo, ProposalType, TieRule, ZoneOffsets,
 };
 use jiff::Timestamp;
 use jiff::tz::{Offset, TimeZone};
@@ -28,8 +28,11 @@ pub struct ProposalDraft {
     pub method: Option<String>,
     pub options: Vec<DocumentOption>,
     pub budget: Option<u64>,
-    /// Seats and the other settings of the count. The threshold is taken from `threshold`, as it was typed.
+    /// Seats and the other settings of the count. The threshold is taken from `threshold`, as it was typed, and the rule for
+    /// ties from `ties_by_id`.
     pub counting: CountingSettings,
+    /// Whether the order of the ids decides a tie between options. Otherwise a tie decides nothing.
+    pub ties_by_id: bool,
     /// The motion of the same meeting whose wording the proposal changes.
     pub amends: Option<ProposalNo>,
     /// A value from [`parse_share`](super::parse_share).
@@ -66,7 +69,7 @@ impl ProposalDraft {
     /// Adds an option that people know by a label.
     ///
     /// Its id says nothing about it, since ids stay when a proposal is erased. The ids sort in the order in which the
-    /// options were added, which is the order that decides ties.
+    /// options were added, which is the order for [ties by id](Self::ties_by_id).
     pub fn add_option(&mut self, label: &str, cost: Option<u64>) {
         let id = format!("option-{:02}", self.options.len() + 1).parse();
         self.push_option(id.expect("ids can contain letters, digits and hyphens"), label, cost);
@@ -96,6 +99,10 @@ impl ProposalDraft {
         let kind = self.kind.as_deref().unwrap_or(ProposalType::Decision.as_str());
         let options = Some(self.options).filter(|options| !options.is_empty());
         let mut counting = self.counting.to_json();
+        if options.is_some() && self.method.as_deref() != Some(Method::Budget.as_str()) {
+            let tie = if self.ties_by_id { TieRule::ById } else { TieRule::Undecided };
+            counting.insert("tie".to_owned(), json!(tie));
+        }
         let mut threshold = self.threshold;
         // This method had a threshold of its own before other methods could raise theirs.
         if self.method.as_deref() != Some(Method::ConfidenceWeighted.as_str()) {

@@ -30,8 +30,8 @@ use crate::settings::BATCH_BYTES_MAX;
 
 /// The maximum depth of nested JSON values in a request body.
 pub(crate) const JSON_DEPTH_MAX: u8 = 16;
-/// The maximum length of a token, in bytes.
-const TOKEN_BYTES_MAX: usize = 256;
+/// The maximum length of a token or a read pass, in bytes.
+const TOKEN_BYTES_MAX: usize = 1024;
 
 /// The route that matches a request.
 pub(crate) struct MatchedRoute {

@@ -6,53 +6,26 @@
 //! are different: in a cluster without a committee, nobody checks their key again after this node, so it is read from
 //! the ledger each time.
 
-use std::collections::HashMap;
-
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey, Typ};
 use aegis_ledger::{AgentId, Archive, ArchiveError, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query};
-use aegis_locks::RwLock;
 
+use super::recent::Recent;
 use super::{CallerIdentity, Service};
 use crate::backend::Consistency;
 use crate::problem::Problem;
 
-/// The maximum number of keys in each of the two generations. A key takes about 300 bytes.
-const GENERATION_MAX: usize = 16 * 1024;
-
-/// A cache of agents' keys, by thumbprint. When the younger generation is full, the older one is deleted. So keys that
-/// are used stay in the cache.
+/// A cache of agents' keys, by thumbprint. A key takes about 300 bytes.
 #[derive(Default)]
-pub(super) struct KeyCache {
-    generations: RwLock<KeyGenerations>,
-}
-
-#[derive(Default)]
-struct KeyGenerations {
-    younger: HashMap<Kid, (AgentId, PublicKey)>,
-    older: HashMap<Kid, (AgentId, PublicKey)>,
-}
+pub(super) struct KeyCache(Recent<Kid, (AgentId, PublicKey)>);
 
 impl KeyCache {
     /// The agent's key with this thumbprint.
     fn get(&self, agent: &AgentId, kid: &Kid) -> Option<PublicKey> {
-        let matching = |(owner, key): &(AgentId, PublicKey)| (owner == agent).then_some(*key);
-        let older = {
-            let generations = self.generations.read();
-            if let Some(known) = generations.younger.get(kid) {
-                return matching(known);
-            }
-            generations.older.get(kid).and_then(matching)?
-        };
-        self.insert(agent.clone(), *kid, older);
-        Some(older)
+        self.0.get(kid).and_then(|(owner, key)| (owner == *agent).then_some(key))
     }
 
     fn insert(&self, agent: AgentId, kid: Kid, key: PublicKey) {
-        let mut generations = self.generations.write();
-        if generations.younger.len() >= GENERATION_MAX {
-            generations.older = std::mem::take(&mut generations.younger);
-        }
-        generations.younger.insert(kid, (agent, key));
+        self.0.insert(kid, (agent, key));
     }
 }
 
@@ -225,33 +198,5 @@ mod tests {
         known.insert(alice.clone(), key.kid(), key);
         assert_eq!(known.get(&alice, &key.kid()), Some(key));
         assert_eq!(known.get(&bob, &key.kid()), None);
-    }
-
-    #[test]
-    fn the_key_cache_is_limited_and_keeps_used_keys() {
-        let known = KeyCache::default();
-        let alice: AgentId = "alice".parse().unwrap();
-        let (used, unused, filler) = (key(1), key(2), key(3));
-        known.insert(alice.clone(), used.kid(), used);
-        known.insert(alice.clone(), unused.kid(), unused);
-        for round in 0..3 * GENERATION_MAX {
-            let mut name = [0; 32];
-            name[..8].copy_from_slice(&round.to_be_bytes());
-            let kid = base64_kid(name);
-            known.insert(alice.clone(), kid, filler);
-            if round % (GENERATION_MAX / 2) == 0 {
-                assert_eq!(known.get(&alice, &used.kid()), Some(used));
-            }
-        }
-        assert_eq!(known.get(&alice, &unused.kid()), None);
-        let generations = known.generations.read();
-        assert!(generations.younger.len() <= GENERATION_MAX);
-        assert!(generations.older.len() <= GENERATION_MAX);
-    }
-
-    fn base64_kid(bytes: [u8; 32]) -> Kid {
-        use base64::Engine as _;
-        let text = base64::engine::general_purpose::URL_SAFE_NO_PAD.encode(bytes);
-        text.parse().unwrap()
     }
 }

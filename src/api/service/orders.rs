@@ -1,5 +1,5 @@
 //! Orders: commands that need a signed statement in a cluster with a committee. In other clusters a token is
-//! enough, unless the command speaks for an agent.
+//! enough, unless the command speaks for an agent or changes its keys.
 
 use aegis_crypto::Signatures;
 use aegis_ledger::{
@@ -108,14 +108,18 @@ impl Service {
     }
 }
 
-/// Owners can issue the tokens of their members, so an agent's token never speaks for that agent.
+/// Owners can issue the tokens of their members, so an agent's token never speaks for that agent. Whoever changes an agent's
+/// keys can vote for it, so no token does that.
 pub(crate) fn check_token_is_enough(holder: &Principal, command: &Command) -> Result<(), Problem> {
-    match (holder, command.must_be_signed()) {
-        (Principal::Agent(agent), Some(declared)) if declared.speaks_for_agent() => Err(Problem::signature_required(
-            format!("a token is not enough for `{}`; sign the command with a key of {agent}", command.kind()),
-        )),
-        _ => Ok(()),
-    }
+    let signer = match (holder, command.must_be_signed()) {
+        (Principal::Agent(agent), Some(declared)) if declared.speaks_for_agent() => agent.to_string(),
+        _ if command.changes_keys_unattested() => "the agent, the registrar or an administrator".to_owned(),
+        _ => return Ok(()),
+    };
+    let kind = command.kind();
+    Err(Problem::signature_required(format!(
+        "a token is not enough for `{kind}`; sign the command with a key of {signer}"
+    )))
 }
 
 pub(super) fn verify_order(

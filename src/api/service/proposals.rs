@@ -3,8 +3,8 @@
 use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Typ};
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Command, Document, Entry, LogIndex, Policy, Principal, Receipt, Record as _,
-    Refusal, RequestKey, SpaceRecord, ThresholdNeeds, query,
+    AgentId, Archive, ArchiveError, Command, Document, Entry, LogIndex, MissingFields, Policy, Principal, Receipt,
+    Record as _, Refusal, RequestKey, SpaceRecord, query,
 };
 
 use super::keys::{ClaimedSigner, bad_signature, check_jti, parse};
@@ -36,19 +36,23 @@ impl Service {
             Principal::Agent(author) if signature.is_none() => self.in_space(document, author).await?,
             _ => document,
         };
-        let document = if signature.is_none() { self.with_threshold(document, &principal).await? } else { document };
-        if document.len() > TEXT_BYTES_MAX {
-            return Err(Problem::document_too_large(document.len(), TEXT_BYTES_MAX));
-        }
-        let parsed = Document::parse(&document)?;
+        let mut parsed = parse_document(&document)?;
+        let document = if signature.is_none() && parsed.may_lack_fields() {
+            let view = self.backend.view(Consistency::Linearizable).await?;
+            let completed = parsed.completed(&document, &policy_of(&*view.archive, &principal, &parsed)?);
+            parsed = parse_document(&completed)?;
+            completed
+        } else {
+            document
+        };
         let is_large = document.len() >= LARGE_BYTES;
         let entry = Entry {
             principal,
             request: Some(request),
             command: Command::Propose { document, signature: signature.clone() },
         };
-        if signature.is_some() && parsed.may_need_threshold() {
-            self.check_threshold(&parsed, &entry).await?;
+        if signature.is_some() && parsed.may_lack_fields() {
+            self.check_is_complete(&parsed, &entry).await?;
         }
         let refused = if is_large { self.backend.refusal(&entry).await } else { None };
         match refused {
@@ -64,23 +68,17 @@ impl Service {
         }
     }
 
-    /// Adds the fields that a document lacks to keep its threshold.
-    async fn with_threshold(&self, text: String, author: &Principal) -> Result<String, Problem> {
-        let Some(document) = Document::parse(&text).ok().filter(Document::may_need_threshold) else {
-            return Ok(text);
-        };
+    /// Fails if a signed document lacks fields, unless the ledger has answered this very request before.
+    async fn check_is_complete(&self, document: &Document, entry: &Entry) -> Result<(), Problem> {
         let view = self.backend.view(Consistency::Linearizable).await?;
-        Ok(document.with_threshold_of(&text, &policy_of(&*view.archive, author, &document)?))
-    }
-
-    /// Fails if a signed document lacks such fields, unless the ledger has answered this very request before.
-    async fn check_threshold(&self, document: &Document, entry: &Entry) -> Result<(), Problem> {
-        let view = self.backend.view(Consistency::Linearizable).await?;
-        let needs = document.threshold_needs(&policy_of(&*view.archive, &entry.principal, document)?);
-        if needs == ThresholdNeeds::default() || query::answer(&*view.archive, entry)?.is_some() {
+        let mut missing = document.missing_fields(&policy_of(&*view.archive, &entry.principal, document)?);
+        if !query::core(&*view.archive)?.level.requires_rule_for_ties() {
+            missing.tie = None;
+        }
+        if missing == MissingFields::default() || query::answer(&*view.archive, entry)?.is_some() {
             return Ok(());
         }
-        Err(Problem::lacks_threshold(needs))
+        Err(Problem::lacks_fields(missing))
     }
 
     /// Adds the author's space to the document if it is absent. Authors who sign their document must name the space
@@ -123,6 +121,13 @@ impl Service {
         self.check_bearer(caller, &principal).await?;
         Ok((principal, caller.key_from_statement("jti", &claims.jti)?))
     }
+}
+
+fn parse_document(text: &str) -> Result<Document, Problem> {
+    if text.len() > TEXT_BYTES_MAX {
+        return Err(Problem::document_too_large(text.len(), TEXT_BYTES_MAX));
+    }
+    Ok(Document::parse(text)?)
 }
 
 /// For an agent, its own space counts, so an answer shows no policy of another one.

@@ -1,11 +1,14 @@
-//! Checks read passes, with which pages show what an agent may read, and draft passes, which have the same claims.
+//! Checks read passes, with which pages and programs read what an agent may read, and draft passes, which have the same
+//! claims.
+
+use std::fmt::Display;
 
 use aegis_crypto::claims::ReadPassClaims;
-use aegis_crypto::{Jws, Kid, Typ};
-use aegis_ledger::{AgentId, ReadAccess, STATEMENT_BYTES_MAX, query};
+use aegis_crypto::{Digest, Jws, Kid, Typ};
+use aegis_ledger::{AgentId, Archive, ReadAccess, STATEMENT_BYTES_MAX, query};
 
 use super::{Service, wall_clock};
-use crate::backend::{Consistency, LedgerView};
+use crate::backend::Consistency;
 use crate::problem::Problem;
 
 /// The longest validity of a read pass, in seconds.
@@ -25,10 +28,34 @@ pub struct ReadPass {
     pub seconds_left: i64,
 }
 
+/// A pass whose claims are checked, but not yet its key and its signature.
+struct ClaimedPass<'p> {
+    text: &'p str,
+    typ: Typ,
+    statement: Jws<'p>,
+    agent: AgentId,
+    origin: String,
+    seconds_left: i64,
+}
+
+/// Whether a bearer credential has the form of a pass. Issued tokens contain no dot.
+pub(super) fn is_pass(credential: &str) -> bool {
+    credential.contains('.')
+}
+
+fn invalid(typ: Typ, why: impl Display) -> Problem {
+    let name = if typ == Typ::DRAFT_PASS { "draft pass" } else { "read pass" };
+    Problem::unauthenticated(format!("the {name} is not valid: {why}"))
+}
+
+fn of_no_member(typ: Typ) -> Problem {
+    invalid(typ, "its key belongs to no member")
+}
+
 impl Service {
     /// Checks a read pass. It is valid as long as the agent has the key that signed it.
     pub(crate) async fn check_read_pass(&self, pass: &str) -> Result<ReadPass, Problem> {
-        self.check_pass(pass, Typ::READ_PASS, "read pass").await
+        self.check_pass(pass, Typ::READ_PASS).await
     }
 
     /// Whether the agent of a checked pass has left or lost its key since, as far as this node knows.
@@ -39,46 +66,59 @@ impl Service {
     }
 
     pub(super) async fn check_draft_pass(&self, pass: &str) -> Result<ReadPass, Problem> {
-        self.check_pass(pass, Typ::DRAFT_PASS, "draft pass").await
+        self.check_pass(pass, Typ::DRAFT_PASS).await
     }
 
-    async fn check_pass(&self, pass: &str, typ: Typ, name: &str) -> Result<ReadPass, Problem> {
-        let invalid = |why: &str| Problem::unauthenticated(format!("the {name} is not valid: {why}"));
-        let statement = Jws::parse(pass, typ, STATEMENT_BYTES_MAX).map_err(|error| invalid(&error.to_string()))?;
-        let claims: ReadPassClaims = statement.claims().map_err(|error| invalid(&error.to_string()))?;
+    /// Checks the read pass of a program. That of a page opens only pages.
+    pub(super) fn check_bearer_pass(&self, pass: &str, archive: &dyn Archive) -> Result<ReadPass, Problem> {
+        let claimed = self.claimed_pass(pass, Typ::READ_PASS)?;
+        if !claimed.origin.is_empty() {
+            return Err(invalid(claimed.typ, "its `origin` must be empty"));
+        }
+        self.verify_pass(claimed, archive)
+    }
+
+    async fn check_pass(&self, pass: &str, typ: Typ) -> Result<ReadPass, Problem> {
+        let claimed = self.claimed_pass(pass, typ)?;
+        // The key may have just been registered on another node.
+        let view = self.view_with(|archive| {
+            Ok(query::agent(archive, &claimed.agent)?.is_some_and(|it| it.bound_key(claimed.statement.kid()).is_some()))
+        });
+        let view = view.await?;
+        self.verify_pass(claimed, &*view.archive)
+    }
+
+    fn claimed_pass<'p>(&self, text: &'p str, typ: Typ) -> Result<ClaimedPass<'p>, Problem> {
+        let statement = Jws::parse(text, typ, STATEMENT_BYTES_MAX).map_err(|error| invalid(typ, error))?;
+        let claims: ReadPassClaims = statement.claims().map_err(|error| invalid(typ, error))?;
         if claims.aud != self.backend.genesis().cluster_id() {
-            return Err(invalid("it belongs to another cluster"));
+            return Err(invalid(typ, "it belongs to another cluster"));
         }
         let now = i64::try_from(wall_clock().0 / 1_000).unwrap_or(i64::MAX);
         let lasts = claims.exp.saturating_sub(claims.iat);
         let is_of_today = claims.iat.saturating_sub(now) <= CLOCK_AHEAD_MAX && (0..=PASS_SECONDS_MAX).contains(&lasts);
         if !is_of_today || claims.exp <= now {
-            return Err(invalid("it has expired; check the clock of this device"));
+            return Err(invalid(typ, "it has expired; check the clock of this device"));
         }
-        let unknown = || invalid("its key belongs to no member");
-        let agent: AgentId = claims.sub.parse().map_err(|_| unknown())?;
-        let mut view = self.backend.view(Consistency::Stale).await?;
-        let key_in = |view: &LedgerView| {
-            let record = query::agent(&*view.archive, &agent)?;
-            Ok::<_, Problem>(record.and_then(|record| record.bound_key(statement.kid())))
-        };
-        let mut bound = key_in(&view)?;
-        if bound.is_none() {
-            // The key may have just been registered on another node.
-            view = self.backend.view(Consistency::Linearizable).await?;
-            bound = key_in(&view)?;
+        let agent = claims.sub.parse().map_err(|_| of_no_member(typ))?;
+        let seconds_left = claims.exp.saturating_sub(now).min(PASS_SECONDS_MAX);
+        Ok(ClaimedPass { text, typ, statement, agent, origin: claims.origin, seconds_left })
+    }
+
+    fn verify_pass(&self, claimed: ClaimedPass<'_>, archive: &dyn Archive) -> Result<ReadPass, Problem> {
+        let ClaimedPass { text, typ, statement, agent, origin, seconds_left } = claimed;
+        let kid = *statement.kid();
+        let record = query::agent(archive, &agent)?.ok_or_else(|| of_no_member(typ))?;
+        let bound = record.bound_key(&kid).ok_or_else(|| of_no_member(typ))?;
+        let digest = Digest::of(text);
+        if self.verified_passes.get(&digest).is_none() {
+            statement.verify(&bound.key.into()).map_err(|error| invalid(typ, error))?;
+            self.verified_passes.insert(digest, ());
         }
-        let bound = bound.ok_or_else(unknown)?;
-        statement.verify(&bound.key.into()).map_err(|error| invalid(&error.to_string()))?;
-        let read_access = self.read_access_of(&agent, &*view.archive)?;
-        // Only the holder of the key gets this far. `pass.js` looks for these words.
-        let removed = || invalid("its key belongs to a former member");
-        Ok(ReadPass {
-            read_access: read_access.ok_or_else(removed)?,
-            agent,
-            kid: *statement.kid(),
-            origin: claims.origin,
-            seconds_left: claims.exp.saturating_sub(now).min(PASS_SECONDS_MAX),
-        })
+        if record.standing.is_final() {
+            // Only the holder of the key gets this far. `pass.js` looks for these words.
+            return Err(invalid(typ, "its key belongs to a former member"));
+        }
+        Ok(ReadPass { read_access: self.read_access_of(&agent, archive)?, agent, kid, origin, seconds_left })
     }
 }

@@ -14,6 +14,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
+use super::read_pass::is_pass;
 use super::{ApiCaller, CallerIdentity, Service, clock};
 use crate::backend::{Consistency, LedgerView};
 use crate::problem::Problem;
@@ -132,7 +133,7 @@ impl TokenBearer {
 }
 
 impl Service {
-    /// The holder of the request's token, if there is one. An invalid token is an error.
+    /// The holder of the request's token, if there is one. An invalid token is an error. A read pass is no token.
     async fn bearer(&self, caller: &ApiCaller<'_>) -> Result<Option<TokenBearer>, Problem> {
         let Some(token) = caller.token else {
             return Ok(None);
@@ -140,6 +141,8 @@ impl Service {
         check_form(token)?;
         let bearer = if self.token_settings.administrator.matches(token) {
             TokenBearer::ADMINISTRATOR
+        } else if is_pass(token) {
+            return Ok(None);
         } else {
             // The token may have just been issued or revoked on another node.
             let view = self.backend.view(Consistency::Linearizable).await?;
@@ -274,11 +277,18 @@ impl Service {
         let needs_token = self.token_settings.reads_need_token;
         let Some(token) = token else {
             return if needs_token {
-                Err(Problem::unauthenticated("this node only answers with a token: `Authorization: Bearer <token>`"))
+                Err(Problem::unauthenticated(
+                    "this cluster is not public; send a token or a read pass: `Authorization: Bearer <token>`",
+                ))
             } else {
                 Ok(ReadAccess::default())
             };
         };
+        if is_pass(token) && !self.token_settings.administrator.matches(token) {
+            let pass = self.check_bearer_pass(token, &*view.archive)?;
+            identity.identify_by_token(Holder::Principal(Principal::Agent(pass.agent)));
+            return Ok(pass.read_access);
+        }
         let bearer = self.token_settings.administrator.bearer(&*view.archive, token)?;
         bearer.identify(identity);
         let voter = match &bearer {
@@ -303,27 +313,19 @@ impl Service {
     }
 
     /// Returns the read access of an agent that has proved its identity without a token. It does not include the rights
-    /// of an operator. `None` if the agent was removed.
-    pub(super) fn read_access_of(
-        &self,
-        agent: &AgentId,
-        archive: &dyn Archive,
-    ) -> Result<Option<ReadAccess>, ArchiveError> {
-        let record = query::agent(archive, agent)?;
-        if record.is_none_or(|record| record.standing.is_final()) {
-            return Ok(None);
-        }
+    /// of an operator.
+    pub(super) fn read_access_of(&self, agent: &AgentId, archive: &dyn Archive) -> Result<ReadAccess, ArchiveError> {
         let voter = Some(agent.clone());
         if query::core(archive)?.spaces == 0 {
-            return Ok(Some(ReadAccess { voter, ..ReadAccess::everything() }));
+            return Ok(ReadAccess { voter, ..ReadAccess::everything() });
         }
         let own = query::space_of_agent(archive, agent)?;
-        Ok(Some(ReadAccess {
+        Ok(ReadAccess {
             is_default_closed: self.token_settings.reads_need_token && own.is_some(),
             own: own.map(|space| space.id),
             voter,
             ..ReadAccess::default()
-        }))
+        })
     }
 
     /// Issues a token. Nobody can read the token again later, since only its digest is stored.

@@ -33,15 +33,14 @@ pub(crate) struct ElectionFlags {
     /// With --budget: spend what equal shares leave over, by raising the shares
     #[arg(long, requires = "budget", hide_short_help = true)]
     complete: bool,
-    /// What a tie between options means; by default by-id
-    #[arg(long, value_name = "RULE", requires = "offer", hide_short_help = true)]
+    /// What a tie between options means; by default it decides nothing
+    #[arg(long, value_name = "RULE", requires = "offer", conflicts_with = "budget", hide_short_help = true)]
     tie: Option<TieArg>,
 }
 
-#[derive(Clone, Copy, Debug, Default, ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum TieArg {
     /// The tied option whose id comes first wins
-    #[default]
     #[value(alias = "by_id")]
     ById,
     /// A tie decides nothing
@@ -91,7 +90,7 @@ impl ElectionFlags {
         draft.counting.seats = self.seats.unwrap_or(1);
         draft.counting.choose = self.choose;
         draft.counting.complete = self.complete;
-        draft.counting.tie = self.tie.unwrap_or_default().into();
+        draft.ties_by_id = self.tie == Some(TieArg::ById);
         Ok(())
     }
 }

@@ -273,10 +273,8 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         None => args.flags.document(&args.election, settings.clone())?,
     };
     let text = changes::with_policies(text)?;
-    if let Some(doubt) = args.election.doubt()
-        && !context.console.goes_on(&doubt)?
-    {
-        return Err(Failure::say(Exit::Failed, "nothing was proposed"));
+    if let Some(doubt) = args.election.doubt() {
+        context.console.settle_doubt(doubt)?;
     }
     if args.print {
         let document = canonical(&text)?;

@@ -86,7 +86,10 @@ impl Failure {
                     _ => Exit::Failed,
                 },
                 match problem.code.as_str() {
-                    "unauthenticated" => Some("give a token with --token-file or AEGIS_TOKEN_FILE"),
+                    "unauthenticated" => Some(
+                        "give a token with --token-file or AEGIS_TOKEN_FILE; to read and vote, an agent's full id in \
+                         AEGIS_AGENT and its key in AEGIS_KEY_FILE are enough",
+                    ),
                     "not_open" => Some("`aegis proposal open ID` opens voting, and so does --open of `aegis propose`"),
                     "unknown_proposal" => Some("`aegis proposal list` shows the ids, which look like prop_17"),
                     "unknown_agent" | "unknown_voter" => {

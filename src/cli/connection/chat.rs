@@ -4,7 +4,10 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use aegis_client::others::{client_of_others, one_line, read_within, reason_of, refusal, retry_after, words};
+use aegis_client::others::{
+    check_credential_to, check_password_in, client_of_others, one_line, read_within, reason_of, refusal, retry_after,
+    words,
+};
 use aegis_files::secret;
 use bytes::Bytes;
 use http::StatusCode;
@@ -151,6 +154,7 @@ pub(crate) struct ChatModel {
 impl ChatModel {
     pub(crate) fn new(url: &Url, name: &str, api_key_file: Option<&Path>, patience: Duration) -> Result<Self, Failure> {
         let http = client_of_others(url, patience).map_err(Failure::context("cannot set up the HTTP client"))?;
+        api_key_file.map_or_else(|| check_password_in(url), |_| check_credential_to(url)).map_err(Failure::failed)?;
         let token = api_key_file.map(secret::read).transpose();
         Ok(Self {
             http,

@@ -10,6 +10,7 @@ use aegis_client::Client;
 use aegis_client::readings::PATIENCE;
 use aegis_config::SettingsReport;
 use aegis_crypto::Digest;
+use aegis_offline::{BackupPart, is_backup, read_part};
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 
@@ -94,10 +95,10 @@ impl ClusterSettings {
         self.nodes.iter().map(report).collect()
     }
 
-    /// Returns `None` if there is no such file.
+    /// Reads a backup, or a file with only its settings. Returns `None` if there is no such file or part.
     pub(crate) fn read(path: &Path) -> Result<Option<Self>, Failure> {
         let what = format!("cannot read the settings in {}", path.display());
-        match aegis_files::text::read(path) {
+        match if is_backup(path) { read_part(path, BackupPart::Settings) } else { aegis_files::text::read(path) } {
             Ok(text) => serde_json::from_str(&text).map_err(|error| {
                 let advice = "fetch the file again; or remove it, and name a node.toml with --settings-from";
                 Failure::context(what)(error).ending(Exit::Negative).advise(advice)

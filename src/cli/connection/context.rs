@@ -1,14 +1,14 @@
 //! The context of a command: the global options, the terminal and the cluster.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::time::Duration;
 
 use aegis_answers::{Page, Target};
 use aegis_client::Client;
 use aegis_client::others::is_loopback;
 use aegis_files::secret;
-use aegis_ledger::Name;
+use aegis_ledger::{AgentId, Name};
 use aegis_offline::folder::AUTHORITY;
 use aegis_words::words;
 use clap::{Args as ClapArgs, ValueEnum};
@@ -38,7 +38,7 @@ pub(crate) struct Global {
     /// The file with your API token; only its owner may read it (mode 0600)
     #[arg(long, global = true, env = "AEGIS_TOKEN_FILE", value_name = "FILE")]
     pub(crate) token_file: Option<PathBuf>,
-    /// The certificate of the cluster's authority; by default ca.pem beside the token file, if it exists
+    /// The certificate of the cluster's authority; by default ca.pem beside your token or key, if it exists
     #[arg(long, global = true, env = "AEGIS_CA_FILE", value_name = "FILE")]
     pub(crate) ca_file: Option<PathBuf>,
     /// The space to work in; without it, lists include every space that you may read
@@ -53,7 +53,7 @@ pub(crate) struct Global {
     /// The same as -o json
     #[arg(long, global = true)]
     json: bool,
-    /// Do not ask for confirmation; some commands need this if there is no terminal
+    /// Do not ask for confirmation, and accept every doubt; without a terminal, a doubt otherwise stops the command
     #[arg(short, long, global = true)]
     pub(crate) yes: bool,
     /// How long to keep trying until a node answers, in seconds or like 2m
@@ -62,6 +62,18 @@ pub(crate) struct Global {
     /// The options that are on the command line, and not only in the environment.
     #[arg(skip)]
     pub(crate) typed: Vec<GlobalOption>,
+    /// The agent and the file of its key, from the command's own options or the environment.
+    #[arg(skip)]
+    pub(crate) agent: Option<(AgentId, PathBuf)>,
+}
+
+impl Global {
+    /// Finds one of the cluster's public files beside the token, or else beside the agent's key, where `aegis init` and
+    /// `aegis join` put them.
+    pub(crate) fn public_file(&self, name: &str) -> Option<PathBuf> {
+        let secrets = self.token_file.iter().chain(self.agent.as_ref().map(|(_, key)| key));
+        secrets.flat_map(|file| [file.with_extension(name), secret::parent(file).join(name)]).find(|path| path.exists())
+    }
 }
 
 words! {
@@ -124,6 +136,10 @@ impl<'a> Context<'a> {
             self.authority()?.as_deref(),
             Duration::from_secs(self.global.timeout),
         )?;
+        let client = match &self.global.agent {
+            Some((agent, key)) => client.reading_with_key_file(agent, key),
+            None => client,
+        };
         let client = if self.global.stale { client.reading_stale() } else { client.comparing_incarnations() };
         Ok(match &self.global.space {
             Some(space) => client.in_space(space),
@@ -131,19 +147,13 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Reads the certificate of the cluster's authority: the file of `--ca-file`, or `ca.pem` beside the token, where
-    /// `aegis init` puts it.
+    /// Reads the certificate of the cluster's authority.
     pub(crate) fn authority(&self) -> Result<Option<Vec<u8>>, Failure> {
-        let read = |path: &Path| {
-            let unreadable = format!("cannot read {}", path.display());
-            aegis_files::text::read(path).map(|pem| Some(pem.into())).map_err(Failure::context(unreadable))
+        let Some(path) = self.global.ca_file.clone().or_else(|| self.global.public_file(AUTHORITY)) else {
+            return Ok(None);
         };
-        let beside = |token: &PathBuf| secret::parent(token).join(AUTHORITY);
-        match (&self.global.ca_file, self.global.token_file.as_ref().map(beside)) {
-            (Some(path), _) => read(path),
-            (None, Some(path)) if path.exists() => read(&path),
-            _ => Ok(None),
-        }
+        let unreadable = format!("cannot read {}", path.display());
+        aegis_files::text::read(&path).map(|pem| Some(pem.into())).map_err(Failure::context(unreadable))
     }
 
     /// Most commands need not ask, since the console chooses the form of their result.

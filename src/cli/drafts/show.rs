@@ -72,7 +72,7 @@ pub(super) fn draft(draft: &Draft) -> String {
         ("period", draft.period_s.map(|seconds| duration(seconds).to_string())),
         ("submitted", submitted),
         ("changed", Some(local(draft.changed_at.timestamp()))),
-        ("expires", Some(local(draft.expires_at.timestamp()))),
+        ("expires", draft.expiry().map(local)),
         ("version", Some(draft.version.clone())),
     ];
     let facts = facts.into_iter().filter_map(|(name, value)| {

@@ -28,7 +28,7 @@ impl From<GateError> for Failure {
                 return Self::failed(error).advise(advice);
             }
             GateError::DamagedTicket => return Self::failed(error),
-            GateError::EmptyGroup(_) => return Self::new(Exit::Usage, error),
+            GateError::EmptyGroup(_) | GateError::TooFewNodes(_) => return Self::new(Exit::Usage, error),
             GateError::OtherReceipt
             | GateError::Contradicted(_)
             | GateError::OtherRequest(_)

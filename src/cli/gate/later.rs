@@ -10,7 +10,7 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use super::running::{self, in_doubt};
-use super::{GateArgs, current_folder, warn_of_liars};
+use super::{GateArgs, current_folder};
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -59,7 +59,7 @@ pub(super) async fn resume(context: &mut Context<'_>, args: &GateArgs, file: &Pa
         waits: !args.no_wait,
         timeout: Duration::from_secs(context.global.timeout),
     };
-    warn_of_liars(context, &client, trust.as_ref()).await;
+    aegis_gate::check_nodes(&client, trust.as_ref(), args.nodes.accept_fewer_nodes).await?;
     let mut stop = StopSignals::new()?;
     tokio::select! {
         ready = running::ready(context, &client, &pending, trust.as_ref()) => ready?,

@@ -17,7 +17,7 @@ use aegis_explain::time::parse_seconds;
 use aegis_gate::secret_arguments;
 use aegis_gate::{
     Action, CommandDescription, CommandRequest, CommandStart, Environment, GateError, GateRequest, PendingApproval,
-    RequiredApprovals, Ticket, Trust, confirmations_needed, different_nodes, draw_run, group_among,
+    RequiredApprovals, Ticket, check_nodes, draw_run, group_among,
 };
 use aegis_ledger::{AgentId, Document, IdError, Name, Principal};
 use clap::Args;
@@ -28,7 +28,7 @@ use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-pub(crate) use trust::TrustArgs;
+pub(crate) use trust::{NodeArgs, TrustArgs};
 
 const EXIT_CODES: &str = "\
 Exit codes: the command's own if it ran; otherwise
@@ -100,12 +100,12 @@ pub(crate) struct GateArgs {
     #[arg(long, value_name = "FILE")]
     bind: Vec<PathBuf>,
     /// Pass this environment variable on to the command, besides PATH, HOME, USER, LOGNAME, LANG, LC_* and TZ.
-    /// Approvers see its value unless it looks like a secret
-    #[arg(long = "env", value_name = "NAME", hide_short_help = true)]
-    variables: Vec<String>,
-    /// Pass this environment variable on to the command, and hide its value from approvers
-    #[arg(long = "secret-env", value_name = "NAME", hide_short_help = true)]
+    /// Approvers see only its name
+    #[arg(long = "env", alias = "secret-env", value_name = "NAME", hide_short_help = true)]
     secret_variables: Vec<String>,
+    /// Like --env, but the approval covers the value, which everybody in the space sees, unless it looks like a secret
+    #[arg(long = "show-env", value_name = "NAME", hide_short_help = true)]
+    variables: Vec<String>,
     /// Run a private copy of the program. This works only if the program needs no other files from its folder
     #[arg(long, hide_short_help = true)]
     copy: bool,
@@ -126,6 +126,8 @@ pub(crate) struct GateArgs {
     /// Do not wait for the approvers: exit with 123 if they have not decided yet
     #[arg(long, requires = "resume", hide_short_help = true)]
     no_wait: bool,
+    #[command(flatten)]
+    nodes: NodeArgs,
     #[command(flatten)]
     author: Author,
     #[command(flatten)]
@@ -164,10 +166,13 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result
 /// Asks for an approval. Then runs the command once it is approved, or writes a ticket for a later run.
 async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> {
     let action = args.prepare()?;
-    confirm_arguments(context, &args.command)?;
+    check_arguments(context, &args.command)?;
     let client = context.client()?;
     let files = args.trust.files();
     let trust = files.begin(&client).await?;
+    if args.detach.is_none() {
+        check_nodes(&client, trust.as_ref(), args.nodes.accept_fewer_nodes).await?;
+    }
     let asked = args.required_approvals(&client).await?;
     let run = draw_run()?;
     let answer_until = in_seconds(args.within)?;
@@ -219,7 +224,6 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
         }
         return later::detached(context, &ticket, use_until, file);
     }
-    warn_of_liars(context, &client, trust.as_ref()).await;
     let ready = tokio::select! {
         ready = running::ready(context, &client, &pending, trust.as_ref()) => Some(ready),
         () = stop.asked() => None,
@@ -263,34 +267,15 @@ fn in_seconds(seconds: u64) -> Result<Timestamp, Failure> {
     time.ok_or_else(|| Failure::say(Exit::Usage, "--within or --start-within is too long"))
 }
 
-/// Warns if an argument seems to contain a password. It is not masked, since approvers must see what runs.
-fn confirm_arguments(context: &mut Context<'_>, command: &[String]) -> Result<(), Failure> {
+/// An argument that seems to contain a password is not masked, since approvers must see what runs.
+fn check_arguments(context: &mut Context<'_>, command: &[String]) -> Result<(), Failure> {
     let positions = secret_arguments(command.get(1..).unwrap_or_default());
-    let Some(first) = positions.first() else {
-        return Ok(());
-    };
-    context.console.warn(format_args!(
-        "argument {first} of the command seems to contain a password, which everybody who can read the space will see. Pass it \
-         in a variable with --secret-env instead"
-    ));
-    if context.console.confirm_if_typed("Publish it?")? {
-        Ok(())
-    } else {
-        Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent"))
-    }
-}
-
-/// Warns the requester if the nodes that have to confirm the use of the approval could all lie.
-async fn warn_of_liars(context: &mut Context<'_>, client: &Client, trust: Option<&Trust<'_>>) {
-    let needed = confirmations_needed(trust);
-    let different = different_nodes(client).await.len();
-    if different >= needed {
-        return;
-    }
-    context.console.note(format_args!(
-        "name {needed} different nodes with --endpoint, not {different}: otherwise dishonest nodes could let the \
-         command run twice"
-    ));
+    positions.first().map_or(Ok(()), |first| {
+        context.console.settle_doubt(format_args!(
+            "argument {first} of the command seems to contain a password, which everybody who can read the space would see. \
+             Pass it in a variable with --env instead"
+        ))
+    })
 }
 
 impl GateArgs {

@@ -18,6 +18,7 @@ use crate::terminal::stop::StopSignals;
 /// Runs the command at once, and records that its requester has overridden the rule.
 pub(super) async fn run(context: &mut Context<'_>, args: &GateArgs, reason: &str, rule: &Name) -> Result<(), Failure> {
     let action = args.prepare()?;
+    super::check_arguments(context, &args.command)?;
     let client = context.client()?;
     let Some((id, key)) = args.author.signer() else {
         let what = "--override needs --agent and --key, since you sign that you override the rule";

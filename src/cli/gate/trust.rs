@@ -30,3 +30,10 @@ impl TrustArgs {
         }
     }
 }
+
+#[derive(Clone, Debug, Args)]
+pub(crate) struct NodeArgs {
+    /// Go on although too few nodes are named to rule out that a dishonest one lets an approval be used twice
+    #[arg(long, env = "AEGIS_ACCEPT_FEWER_NODES", hide_short_help = true)]
+    pub(crate) accept_fewer_nodes: bool,
+}

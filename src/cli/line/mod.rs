@@ -6,8 +6,11 @@ pub(crate) mod hints;
 mod nouns;
 pub(crate) mod spellings;
 
+use std::env;
 use std::ffi::OsString;
+use std::path::PathBuf;
 
+use aegis_ledger::AgentId;
 use clap::error::ErrorKind;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, FromArgMatches as _};
@@ -37,10 +40,22 @@ pub(crate) fn read(words: Vec<OsString>) -> Result<Args, NoCommand> {
     let typed = Some(ValueSource::CommandLine);
     let is_typed = |option: &GlobalOption| matches.value_source(&option.as_str().replace('-', "_")) == typed;
     args.global.typed = GlobalOption::ALL.into_iter().filter(is_typed).collect();
+    args.global.agent = agent(&matches);
     if let (CliCommand::Verify(verify), Some((_, matches))) = (&mut args.command, matches.subcommand()) {
         verify.prefer_typed_anchor(matches);
     }
     Ok(args)
+}
+
+/// Returns `--agent` and `--key`. A command that has no such options reads as the agent in the environment.
+fn agent(mut matches: &ArgMatches) -> Option<(AgentId, PathBuf)> {
+    while let Some((_, inner)) = matches.subcommand() {
+        matches = inner;
+    }
+    match (matches.try_get_one::<AgentId>("agent"), matches.try_get_one::<PathBuf>("key")) {
+        (Ok(Some(agent)), Ok(Some(key))) => Some((agent.clone(), key.clone())),
+        _ => Some((env::var("AEGIS_AGENT").ok()?.parse().ok()?, env::var_os("AEGIS_KEY_FILE")?.into())),
+    }
 }
 
 fn parse(words: &[OsString]) -> Result<ArgMatches, NoCommand> {

@@ -17,8 +17,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::identity::{ModelIdentity, check_at_start, connection_failed, located};
 use crate::connection::context::Context;
-use crate::gate::TrustArgs;
 use crate::gate::current_folder;
+use crate::gate::{NodeArgs, TrustArgs};
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -48,9 +48,8 @@ pub(super) struct ProxyArgs {
     /// Accept that arguments go into the space `default` or a public one
     #[arg(long)]
     allow_public: bool,
-    /// Run calls although too few nodes are named to rule out that a dishonest one lets a call run twice
-    #[arg(long, hide_short_help = true)]
-    accept_fewer_nodes: bool,
+    #[command(flatten)]
+    nodes: NodeArgs,
     /// Serve `/mcp` over HTTP at this loopback address, instead of on standard input and output
     #[arg(long, value_name = "ADDRESS", requires = "listen_token_file", hide_short_help = true)]
     listen: Option<SocketAddr>,
@@ -101,7 +100,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         orderer,
         trust,
         allows_public: args.allow_public,
-        accepts_fewer_nodes: args.accept_fewer_nodes,
+        accepts_fewer_nodes: args.nodes.accept_fewer_nodes,
     };
     check_at_start(context, agent.check()).await?;
     let server = GuardedServer {

@@ -10,7 +10,7 @@ use aegis_crypto::claims::AgentType;
 use aegis_explain::time::parse_moment;
 use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
-use aegis_ledger::{ACT_LIST_MAX, AgentId, Ordered, Ppb, Report, Standing, WEIGHT_MAX};
+use aegis_ledger::{ACT_LIST_MAX, AgentId, Category, Ordered, PowerSource, Ppb, Report, Standing, WEIGHT_MAX};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value, json};
 
@@ -301,8 +301,30 @@ async fn register(context: &mut Context<'_>, client: &Client, args: &RegisterArg
     if args.registrar_key.is_none() {
         warn_unattested(context, client, &receipt).await?;
     }
+    if args.weight > 1 {
+        tell_if_heads_count(context, client, &receipt).await?;
+    }
     let attested = if receipt.attested { "attested" } else { "not attested" };
     context.console.show_answer(&receipt.raw, format_args!("{} {attested}\nkid {}", receipt.agent_id, receipt.kid))
+}
+
+async fn tell_if_heads_count(
+    context: &mut Context<'_>,
+    client: &Client,
+    agent: &AgentRegistered,
+) -> Result<(), Failure> {
+    let id = &agent.agent_id;
+    let spaces = if id.space().is_some() { client.spaces().await? } else { Vec::new() };
+    let space = spaces.iter().find(|it| Some(&it.id) == id.space().as_ref());
+    let policy = client.policies().await?.value.into_policy_of(Category::Standard, space);
+    if let Some(policy) = policy.filter(|it| it.power == PowerSource::Equal) {
+        context.console.note(format_args!(
+            "the policy `{}` counts heads, so {id} has one vote like everybody else; only a policy with the `power` \
+             `weight` counts weights",
+            policy.name
+        ));
+    }
+    Ok(())
 }
 
 /// Warns if a new agent cannot vote because it is not attested. Without the warning, people would notice only when its

@@ -24,7 +24,7 @@ use crate::operator::tolerance::tolerance;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
 
-/// A cluster with this many voting nodes gets a witness by default. Its committee then has four seats, which tolerate
+/// With `--committee`, a cluster of this many voting nodes gets a witness. Its committee then has four seats, which tolerate
 /// one dishonest member.
 const VOTERS_WITH_WITNESS: u64 = 3;
 /// The largest number of nodes of a new cluster.
@@ -46,18 +46,24 @@ pub(crate) struct InitArgs {
     #[arg(long, value_name = "N", default_value_t = 3,
           value_parser = clap::value_parser!(u64).range(1..=31))]
     nodes: u64,
-    /// Create a committee that certifies decisions; every node gets a seat with its own key
+    /// Add a witness to three voting nodes, unless you name three hosts, so that the committee has four seats and
+    /// tolerates a node that lies
     #[arg(long)]
     committee: bool,
+    /// Create no committee: decisions get no certificates, and you trust every node
+    #[arg(long, conflicts_with_all = ["committee", "witnesses", "seat_public_keys", "existing", "renew", "renew_authority"])]
+    no_committee: bool,
+    /// Let strangers read everything outside of private spaces, such as who voted how
+    #[arg(long, conflicts_with_all = ["existing", "renew", "renew_authority"])]
+    public: bool,
     /// The public key of a seat (a JWK), in the order of the nodes; repeat the option for each
     ///
     /// Run `aegis keygen seat-key.pem` on each node, so that no machine ever has the private keys of several seats.
-    #[arg(long = "seat-public-key", value_name = "JWK", value_parser = parse_jwk, requires = "committee",
-          conflicts_with_all = ["rebuild", "through", "node_keys"], hide_short_help = true)]
+    #[arg(long = "seat-public-key", value_name = "JWK", value_parser = parse_jwk,
+          conflicts_with_all = ["existing", "renew", "renew_authority", "through", "node_keys"], hide_short_help = true)]
     seat_public_keys: Vec<Jwk>,
-    /// The number of witnesses: nodes that copy the data and hold a committee seat, but have no vote in Raft; by
-    /// default 1 with 3 voting nodes, unless you name three hosts, else 0
-    #[arg(long, value_name = "N", requires = "committee",
+    /// The number of witnesses: nodes that copy the data and hold a committee seat, but have no vote in Raft
+    #[arg(long, value_name = "N", conflicts_with_all = ["add_node", "renew", "renew_authority"],
           value_parser = clap::value_parser!(u64).range(0..=30))]
     witnesses: Option<u64>,
     /// The number of administrators, each with a key of its own; if the committee is lost, more than half of them must
@@ -91,8 +97,7 @@ pub(crate) struct InitArgs {
     #[arg(long, value_name = "ID", requires = "add_node", conflicts_with = "port",
         value_parser = clap::value_parser!(u64).range(1..))]
     replaces: Option<u64>,
-    /// With --add-node or --rebuild: take the settings from this configuration of a node, or from a backup's file that
-    /// ends with `.settings.json`
+    /// With --add-node or --rebuild: take the settings from this backup, or this configuration of a node
     #[arg(long, value_name = "FILE", requires = "existing", hide_short_help = true)]
     settings_from: Vec<PathBuf>,
     /// Make the added node a standby, which can replace a voting node that fails
@@ -142,6 +147,9 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
 fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let size = Size { voters: args.nodes, witnesses: args.witnesses_of_new() };
     let mut plan = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?;
+    if args.public {
+        plan = plan.into_iter().map(NodePlan::public).collect();
+    }
     check_one_for_each(&plan, args.zones.len(), "zones", "--zone")?;
     check_one_for_each(&plan, args.seat_public_keys.len(), "keys", "--seat-public-key")?;
     let begun = ClusterFolder::find(&args.dir).filter(|folder| args.was_interrupted(folder, &plan));
@@ -149,7 +157,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         args.own.complete(context, &mut plan)?;
     }
     for (at, node) in plan.iter_mut().enumerate() {
-        if args.committee {
+        if !args.no_committee {
             let key = node.own_seat_key.or(args.seat_public_keys.get(at).copied());
             node.seating = key.map_or(NodeSeating::One, NodeSeating::WithKey);
         }
@@ -219,19 +227,14 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     }
     if let Some(seats) = seats(&plan) {
         let keys = if args.seat_public_keys.is_empty() {
-            format!("The only copy of a seat's key is {SEAT_KEY} in its node's folder.")
+            format!(
+                "Keep a copy of each node's {SEAT_KEY}, apart from the others. No backup has the keys of the seats."
+            )
         } else {
             format!("On each node, move the seat's private key to {SEAT_KEY} in the node's folder.")
         };
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
-    console.line(
-        match args.own.through {
-            Some(_) => "\nUnless the nodes run with AEGIS__API__OPEN_READS=false, everybody who reaches one can read the space\n`default` and the cluster's state.",
-            None => "\nEverybody who reaches a node can read the space `default` and the cluster's state, without a token.\n\
-         To prevent this, set `api.open_reads = false` in each node.toml before the address is public.",
-        }
-    );
     show_start(context, &folder, &plan, &args.own);
     Ok(())
 }
@@ -291,7 +294,7 @@ impl InitArgs {
         };
         let recorded = register.nodes.values().map(|it| (it.api_address.clone(), it.job_without_vote.is_some()));
         recorded.eq(plan.iter().map(|node| (node.api_address(), node.is_witness())))
-            && (genesis.name(), genesis.committee().is_some()) == (&self.name, self.committee)
+            && (genesis.name(), genesis.committee().is_some()) == (&self.name, !self.no_committee)
             && u64::try_from(genesis.administrators().len()) == Ok(self.administrators)
             && plan.iter().any(|node| is_staged(folder, node.id))
     }

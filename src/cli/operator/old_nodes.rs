@@ -8,8 +8,8 @@ use std::time::SystemTime;
 use aegis_answers::cluster::NodeNumber;
 use aegis_config::{Config, Inheritance, SettingsReport};
 use aegis_crypto::Digest;
-use aegis_offline::SnapshotSummary;
 use aegis_offline::folder::{Authorities, NodeJob, Register};
+use aegis_offline::{SnapshotSummary, is_backup};
 
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::operator::backup_paths::{SETTINGS_ENDING, settings_file};
@@ -43,14 +43,14 @@ pub(crate) struct OldNodes {
 }
 
 impl OldNodes {
-    /// Begins with the files of `--settings-from`: nodes' configurations, or the settings of a backup.
+    /// Begins with the files of `--settings-from`: nodes' configurations, backups, or the settings beside a snapshot.
     pub(crate) fn named(files: &[PathBuf], cluster: Digest) -> Result<Self, Failure> {
         let mut old = Self::default();
-        let is_of_backup = |file: &&PathBuf| file.extension().is_some_and(|it| it == "json");
+        let is_of_backup = |file: &&PathBuf| file.extension().is_some_and(|it| it == "json") || is_backup(file);
         let (backups, configs): (Vec<_>, Vec<_>) = files.iter().partition(is_of_backup);
         old.add_configs(configs, cluster)?;
         for file in backups {
-            let missing = || Failure::say(Exit::NotFound, format_args!("there is no {}", file.display()));
+            let missing = || Failure::say(Exit::NotFound, format_args!("there are no settings in {}", file.display()));
             old.add_cluster(&of_cluster(file, cluster)?.ok_or_else(missing)?);
         }
         Ok(old)

@@ -98,7 +98,7 @@ struct NewNodes {
     /// A committee seat's private key, saved from its old node; repeat the option for every key that you have
     #[arg(long = "seat-key", value_name = "FILE", conflicts_with_all = ["through", "node_keys"], hide_short_help = true)]
     seat_keys: Vec<PathBuf>,
-    /// The configuration of an old node, whose settings the new nodes get; by default they get those in the backup
+    /// Another backup, or the configuration of an old node, whose settings the new nodes get
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     settings_from: Vec<PathBuf>,
 }

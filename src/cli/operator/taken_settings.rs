@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use aegis_config::{LeftSetting, Settings};
+use aegis_config::{LeftSetting, OPEN_READS, Settings};
 use aegis_offline::SavedMember;
 use aegis_offline::folder::{ClusterFolder, NodePlan, NodeSeating};
 use serde::Serialize;
@@ -40,7 +40,7 @@ impl Succession<'_> {
             node.dropped_authorities = dropped.clone().unwrap_or_default();
             node.settings = known.for_node(self.predecessors.get(&node.id).copied());
         }
-        let (token, plain_http) = (folder.admin_token_digest()?, folder.register()?.plain_http);
+        let token = folder.admin_token_digest()?;
         let Some(first) = nodes.first() else {
             return Ok(TakenSettings { warnings: self.old.warnings.clone(), ..TakenSettings::default() });
         };
@@ -54,9 +54,9 @@ impl Succession<'_> {
                 settings: successor.settings.clone(),
                 ..place.unwrap_or_else(|| successor.clone())
             };
-            expected.config(token, plain_http, &[])
+            expected.config(token, &[])
         });
-        let token_check = first.config(token, plain_http, &[]).admin_token_check();
+        let token_check = first.config(token, &[]).admin_token_check();
         Ok(TakenSettings {
             from: known.deciding().iter().map(|it| it.source.clone()).collect(),
             taken: nodes.iter().map(|it| (it.id, it.settings.clone())).collect(),
@@ -69,12 +69,18 @@ impl Succession<'_> {
         let (known, mut warnings) = (&self.old.settings, self.old.warnings.clone());
         if known.deciding().is_empty() {
             warnings.push(format!(
-                "the cluster's settings are unknown, because {}.\nEvery setting has its default. So `api.open_reads` is true, \
-                 and everybody who reaches a new node can read the\nspace `default` without a token. Before you start a \
-                 node, correct its node.toml. Or remove the new folders, and\nrun this command again with --settings-from \
-                 and an old node.toml, or a backup's .settings.json.",
+                "the cluster's settings are unknown, because {}.\nEvery setting has its default. Correct each \
+                 node.toml before the start. Or remove the new folders, and\nrun this command again with --settings-from \
+                 and an old node.toml or a backup.",
                 self.unknown_because
             ));
+        }
+        if known.deciding().iter().any(|report| !report.settings.contains_key(OPEN_READS)) {
+            warnings.push(
+                "the old nodes let strangers read, which was the default of their version. The new ones do not.\nIf the \
+                 ledger is meant to be public, write `open_reads = true` into each node.toml."
+                    .to_owned(),
+            );
         }
         if !self.old.unreported.is_empty() {
             let nodes: Vec<_> = self.old.unreported.iter().map(|id| format!("node {id}")).collect();

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_client::others::{client_of_others, read_within, refusal, words};
+use aegis_client::others::{check_password_in, client_of_others, read_within, refusal, words};
 use aegis_crypto::evm::{Address, CallData, PlainCall};
 use aegis_ledger::{SafeAction, SafeRequest, Wallet};
 use clap::Args;
@@ -70,6 +70,7 @@ impl Chain {
         let url = args.rpc.as_ref().and_then(|url| Url::parse(url).ok());
         let url =
             url.ok_or_else(|| Failure::say(Exit::Usage, "give the URL of a node of the Safe's chain with --rpc"))?;
+        check_password_in(&url).map_err(Failure::failed)?;
         let http = client_of_others(&url, timeout).map_err(Failure::failed)?;
         Ok(Self { http, url })
     }

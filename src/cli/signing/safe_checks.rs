@@ -65,7 +65,7 @@ pub(super) fn warn_of_others(
     })
 }
 
-/// Warns if a call would lose money or have no effect, and asks a person whether to go on.
+/// Fails if a call would lose money or have no effect, unless the user accepts that.
 pub(super) async fn check_call(
     console: &mut Console,
     chain: &Chain,
@@ -74,10 +74,5 @@ pub(super) async fn check_call(
 ) -> Result<(), Failure> {
     let doubts =
         Vec::from_iter(loss(call).map(|loss| loss.to_string()).into_iter().chain(chain.try_call(safe, call).await?));
-    doubts.iter().for_each(|doubt| console.warn(doubt));
-    if doubts.is_empty() || console.confirm_if_typed("Ask for it anyway?")? {
-        Ok(())
-    } else {
-        Err(Failure::say(Exit::Failed, "not confirmed; nothing was sent"))
-    }
+    if doubts.is_empty() { Ok(()) } else { console.settle_doubt(doubts.join("\n")) }
 }

@@ -249,14 +249,22 @@ impl Console {
         }
     }
 
-    /// Prints a warning and asks the user whether to continue. Without a terminal or with `--yes`, it only prints the
-    /// warning and returns true. Use [`confirm`](Self::confirm) for steps that need consent.
-    pub(crate) fn goes_on(&mut self, doubt: &str) -> Result<bool, Failure> {
+    /// Prints a remark, and asks whether to continue. Without a terminal or with `--yes`, it only prints the remark and
+    /// returns true. So it must not be one that [`settle_doubt`](Self::settle_doubt) is for.
+    pub(crate) fn goes_on(&mut self, remark: &str) -> Result<bool, Failure> {
         if self.assumes_yes || !self.in_is_terminal {
-            self.note(doubt);
+            self.note(remark);
             return Ok(true);
         }
-        self.confirm(&format!("{doubt}. Continue?"))
+        self.confirm(&format!("{remark}. Continue?"))
+    }
+
+    /// Fails on a doubt about a secret, a winner or a loss, unless `--yes` or a person at a terminal accepts it.
+    pub(crate) fn settle_doubt(&mut self, doubt: impl fmt::Display) -> Result<(), Failure> {
+        if !self.assumes_yes && !self.in_is_terminal {
+            return Err(Failure::say(Exit::Failed, doubt).advise("nothing was changed; to accept that, add --yes"));
+        }
+        if self.goes_on(&doubt.to_string())? { Ok(()) } else { Err(Failure::not_confirmed("--yes")) }
     }
 
     /// Asks until one of the answers is typed. Returns `None` if no answer can come.
@@ -430,6 +438,15 @@ pub(crate) mod tests {
         assert!(!console.confirm("sure?").unwrap());
         assert_eq!(out.text(), "result\n");
         assert_eq!(err.text(), "note\n");
+    }
+
+    #[test]
+    fn without_a_terminal_only_yes_accepts_a_doubt() {
+        let refusal = console(false).0.settle_doubt("it may leak").unwrap_err().to_string();
+        assert!(refusal.contains("it may leak") && refusal.contains("--yes"), "{refusal}");
+        let (console, _, err) = console(false);
+        console.with_options(false, true).settle_doubt("it may leak").unwrap();
+        assert_eq!(err.text(), "it may leak\n");
     }
 
     #[test]

@@ -19,12 +19,12 @@ use clap::Args;
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 use crate::voter::sheet;
 pub(crate) use importable::COUNT_IT;
 pub(crate) use reading::ElectionFileArgs;
-use reading::OTHER_READING;
+pub(crate) use reading::confirm_reading;
 use remarks::remarks;
 pub(crate) use rules::CountRuleArgs;
 use rules::FileCount;
@@ -43,13 +43,7 @@ pub(crate) struct CountArgs {
 pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Failure> {
     let mut election = args.reading.read(context, &args.file, &args.rules)?;
     let counted = args.rules.count(&mut election)?;
-    let console = &mut context.console;
-    if election.reading.table.is_some() && console.is_interactive() {
-        if !console.confirm_despite_yes("Is this what the file means?")? {
-            return Err(Failure::say(Exit::Failed, "not confirmed; nothing was counted").advise(OTHER_READING));
-        }
-        election.reading.is_confirmed = true;
-    }
+    confirm_reading(&mut context.console, &mut election)?;
     show(context, &election, &counted)
 }
 

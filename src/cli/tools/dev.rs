@@ -53,8 +53,8 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
     let node =
         NodePlan { seating: NodeSeating::Trial, log_file: Some("aegis.log"), ..NodePlan::new(1, "127.0.0.1", ports) };
 
-    let nodes = std::slice::from_ref(&node);
-    let (folder, _) = ClusterFolder::create(temporary.path(), "dev", 1, nodes)?;
+    let node = node.public();
+    let (folder, _) = ClusterFolder::create(temporary.path(), "dev", 1, std::slice::from_ref(&node))?;
     serve(context, &folder, &node, &args)?;
     temporary.close().map_err(Failure::context("cannot remove the temporary folder"))
 }
@@ -142,7 +142,7 @@ fn introduce(
     console.line(
         "\nThis process holds every seat of the committee, so its certificates prove nothing to others,\n\
          and its secret votes are not secret from you.\n\
-         `aegis init --committee` creates a cluster in which each node has its own seat.",
+         `aegis init` creates a cluster in which each node has its own seat.",
     );
     if !args.listen.is_loopback() {
         console.line("\nIn a container, `docker exec -it NAME bash` opens the terminal for the commands below.");

@@ -86,6 +86,7 @@ fn votes() -> [(Value, [BallotAnswer; 3]); 2] {
                 "method": "ranked_choice",
                 "options": ["courtyard", "north-gate", "behind-the-laundry", "car-park"],
                 "content": {"alternatives": ["Courtyard", "North gate", "Behind the laundry", "Car park"]},
+                "metadata": {"aegis": {"tie": "undecided"}},
             }),
             [
                 ranking(["courtyard", "north-gate"]),

@@ -37,7 +37,7 @@ pub(crate) fn after_dev(folder: &ClusterFolder, endpoint: &str, voter: &TrialAge
     // The commands change the folder.
     let absolute = std::path::absolute(&program).ok().filter(|_| program.contains('/'));
     let commands = format!(
-        "cd {}\n{}export AEGIS_GENESIS={}\nexport AEGIS_REGISTRAR_KEY={}\n\
+        "cd {}\n{}export AEGIS_GENESIS={}\nexport AEGIS_REGISTRAR_KEY={}\nexport AEGIS_ACCEPT_FEWER_NODES=true\n\
          API={endpoint}{BASE}\nADMIN=\"Authorization: Bearer $(cat \"$AEGIS_TOKEN_FILE\")\"",
         word(aegis_files::secret::parent(&voter.key_file)),
         settings(&absolute.unwrap_or(program.into()), folder, endpoint),

@@ -68,7 +68,7 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
     let client = context.client()?;
     let (proposal, agent) = (args.proposal, home::agent(&client, &args.agent).await?);
     let ballot = CheckedBallotForm::read_secret(&client, proposal).await?;
-    let encrypter = args.committee.encrypter(&mut context.console, &client, &ballot);
+    let encrypter = args.committee.encrypter(context, &client, &ballot);
     let Some(encrypter) = encrypter.await? else {
         let problem = format_args!("{proposal} is not a secret vote, so its ballots are not encrypted");
         return Err(Failure::say(Exit::Failed, problem));

@@ -5,21 +5,22 @@ use std::path::{Path, PathBuf};
 use aegis_client::encryption::{CommitteeSource, Encrypter};
 use aegis_client::{CheckedBallotForm, Client};
 use aegis_explain::SECRET_VOTE;
+use aegis_offline::folder::GENESIS;
 use clap::Args;
 
-use crate::terminal::console::Console;
+use crate::connection::context::Context;
 use crate::terminal::failure::Failure;
 use crate::terminal::options::SharedOption as _;
 use crate::terminal::shell::quoted;
 
-const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committee that the node names; to rule out that \
-    the node can read your choice, add --genesis";
+const UNVERIFIED_COMMITTEE: &str = "without the cluster's genesis document, the node could name a key with which it can \
+    read your choice; get the file from somebody you trust, and add --genesis";
 
 /// The documents with which a voter checks the key of a secret vote.
 #[derive(Debug, Args)]
 pub(crate) struct CommitteeArgs {
-    /// In a secret vote: the cluster's genesis document, from someone you trust. Without it, a dishonest node could name
-    /// a key with which it can read your choice
+    /// In a secret vote: the cluster's genesis document, from someone you trust; by default genesis.json beside your
+    /// token or key
     #[arg(genesis())]
     genesis: Option<PathBuf>,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
@@ -45,17 +46,18 @@ impl CommitteeArgs {
     /// Says what a voter should know about a secret vote. Returns `None` if the vote is not secret.
     pub(crate) async fn encrypter<'b>(
         &self,
-        console: &mut Console,
+        context: &mut Context<'_>,
         client: &Client,
         ballot: &'b CheckedBallotForm,
     ) -> Result<Option<Encrypter<'b>>, Failure> {
+        let genesis = self.genesis.clone().or_else(|| context.global.public_file(GENESIS));
         if ballot.key_epoch().is_some() {
-            console.note(format_args!("the vote is {SECRET_VOTE}"));
-            if self.genesis.is_none() {
-                console.note(UNVERIFIED_COMMITTEE);
+            context.console.note(format_args!("the vote is {SECRET_VOTE}"));
+            if genesis.is_none() {
+                context.console.settle_doubt(UNVERIFIED_COMMITTEE)?;
             }
         }
-        let source = || CommitteeSource::read(self.genesis.as_deref(), &self.accept_founding);
+        let source = || CommitteeSource::read(genesis.as_deref(), &self.accept_founding);
         Ok(Encrypter::new(client, ballot, source).await?)
     }
 }

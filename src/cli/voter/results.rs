@@ -19,6 +19,7 @@ use aegis_explain::standing::HoldProgress;
 use aegis_explain::time::{left, local};
 use aegis_explain::{DocumentEffect, ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence};
 use aegis_language::Text;
+use aegis_ledger::Method;
 use aegis_ledger::Status;
 use clap::Args;
 use jiff::Timestamp;
@@ -80,6 +81,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result
     Ok(())
 }
 
+fn counts_heads(results: &ProposalResults) -> bool {
+    let rule = results.rule.as_ref();
+    rule.is_some_and(|it| !it.weighted && !matches!(it.method.known(), Some(Method::Quadratic | Method::KOfN)))
+}
+
 impl ResultSheetData {
     async fn fetch(client: &Client, results: ProposalResults) -> Result<Self, Failure> {
         let id = *results.proposal_id;
@@ -125,6 +131,7 @@ impl ResultSheetData {
             self.told_left_out(),
             given_keys(results).map(|text| text.to_string()),
             Some(self.rules()),
+            counts_heads(results).then(|| "The vote counts heads, not weights.".to_owned()),
             overruled(results).map(|text| text.to_string()),
             Some(plain(&Text::paragraph(rules_of_results(results)).to_string())).filter(|rules| !rules.is_empty()),
             DocumentEffect::warning_of(text).map(|warning| warning.sentence().to_string()),

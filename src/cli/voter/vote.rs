@@ -81,7 +81,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     let labels = OptionLabels::of_document(&ballot.document.body);
     let said = answer::read(&args.said, &ballot.terms.method, &labels);
     let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;
-    let encrypter = args.committee.encrypter(&mut context.console, &client, &ballot).await?;
+    let encrypter = args.committee.encrypter(context, &client, &ballot).await?;
     if encrypter.is_none() && (args.secret || args.challenge) {
         return Err(Failure::say(
             Exit::Negative,

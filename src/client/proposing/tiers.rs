@@ -6,7 +6,7 @@
 use aegis_explain::tier_text;
 use aegis_ledger::{Document, RequiredTier};
 
-use super::threshold::policy_of;
+use super::completion::policy_of;
 use crate::error::ClientError;
 use crate::nodes::Client;
 

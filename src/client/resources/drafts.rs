@@ -10,10 +10,10 @@ use aegis_answers::drafts::{
 use aegis_answers::proposals::ProposalSubmitted;
 use aegis_answers::shared::{self, NewSharedObject, SharedChangeRequest, SharedObject, SharedSummary, SharedType};
 use aegis_answers::{Raw, Target};
-use aegis_crypto::Digest;
 use aegis_crypto::json::digits::wrapped_number;
+use aegis_crypto::{Digest, Typ};
 use aegis_ledger::ProposalNo;
-use http::{HeaderValue, Method};
+use http::Method;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
@@ -207,12 +207,7 @@ impl DraftClient<'_> {
 
     /// Each request gets a new pass, so none expires in a program that runs for long.
     fn authorized(&self) -> Client {
-        let pass = self.signer.map(|(cluster_id, agent)| {
-            let header = format!("{} {}", drafts::PASS_SCHEME, agent.draft_pass(cluster_id));
-            let mut header = HeaderValue::try_from(header).expect("a compact JWS is plain ASCII");
-            header.set_sensitive(true);
-            header
-        });
+        let pass = self.signer.map(|(cluster, agent)| agent.pass_header(drafts::PASS_SCHEME, Typ::DRAFT_PASS, cluster));
         self.client.authorized_by(pass)
     }
 

@@ -70,7 +70,7 @@ impl CommandKeys {
     pub async fn key_for(&self, client: &Client, command: &Ordered) -> Result<CommandKey, ClientError> {
         let agent = home::agent_if_any(client, self.agent.as_ref()).await?;
         let rules = client.signing_rules().await?;
-        let signer = if rules.has_committee {
+        let signer = if rules.needs_signature(command) {
             let signer = self.signer(agent.as_ref()).or_else(|| self.default_registrar(command));
             Some(signer.ok_or_else(|| unsigned(command))?)
         } else {

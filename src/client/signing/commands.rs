@@ -11,7 +11,7 @@ use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::acts::RemoveAgents;
-use aegis_ledger::{Act, AgentId, LedgerTime, Ordered, Ppb, Principal, ProposalNo, Report, Step};
+use aegis_ledger::{Act, AgentId, Command, LedgerTime, Ordered, Ppb, Principal, ProposalNo, Report, Step};
 use http::Method;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -35,12 +35,17 @@ impl SigningRules {
         CommandSigner { rules: self, by, key }
     }
 
-    /// Whether the cluster takes the signature of `by` for a command. Without a committee only agents sign, and only
-    /// steps, acts and new keys.
+    /// Whether the cluster takes the signature of `by` for a command. Without a committee, agents sign steps and acts,
+    /// and others only changes of keys.
     #[must_use]
-    pub const fn takes_signature(self, by: &Principal, command: &Ordered) -> bool {
-        let is_signable = matches!(command, Ordered::Step { .. } | Ordered::Act(_) | Ordered::ReplaceKey { .. });
-        self.has_committee || (is_signable && matches!(by, Principal::Agent(_)))
+    pub fn takes_signature(self, by: &Principal, command: &Ordered) -> bool {
+        let is_agents = matches!((by, command), (Principal::Agent(_), Ordered::Step { .. } | Ordered::Act(_)));
+        is_agents || self.needs_signature(command)
+    }
+
+    /// Whether no token is enough for a command.
+    pub(crate) fn needs_signature(self, command: &Ordered) -> bool {
+        self.has_committee || Command::from(command.clone()).changes_keys_unattested()
     }
 }
 

@@ -10,11 +10,12 @@ use aegis_crypto::claims::{
 };
 use aegis_crypto::{Digest, Jwk, NumberText, SecretKey, Typ, jws};
 use aegis_ledger::{AgentId, BallotAnswer, Choice, Name, Ordered, Principal};
+use http::HeaderValue;
 use serde::Serialize;
 use serde_json::value::RawValue;
 use uuid::Uuid;
 
-const DRAFT_PASS_S: i64 = 3_600;
+const PASS_S: i64 = 3_600;
 
 /// What a voter adds to a ballot form.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,17 +102,20 @@ impl Signer<'_> {
         sign(Typ::PROPOSAL, self.key, &claims)
     }
 
-    /// Signs a pass for drafts, comments and shared state. It has no origin, so no page can use it.
-    pub(crate) fn draft_pass(&self, cluster_id: Digest) -> String {
+    /// Signs a read pass or a draft pass, and returns the header `Authorization`. It has no origin, so no page can use it.
+    pub(crate) fn pass_header(&self, scheme: &str, typ: Typ, cluster_id: Digest) -> HeaderValue {
         let iat = now_s();
         let claims = ReadPassClaims {
             aud: cluster_id,
             sub: self.id.to_string(),
             iat,
-            exp: iat.saturating_add(DRAFT_PASS_S),
+            exp: iat.saturating_add(PASS_S),
             origin: String::new(),
         };
-        sign(Typ::DRAFT_PASS, self.key, &claims)
+        let header = format!("{scheme} {}", sign(typ, self.key, &claims));
+        let mut header = HeaderValue::try_from(header).expect("a compact JWS is plain ASCII");
+        header.set_sensitive(true);
+        header
     }
 }
 

@@ -68,7 +68,7 @@ fn every_changed_key_is_taken_over_or_named() {
 #[test]
 fn one_node_cannot_loosen_the_settings_of_any_new_node() {
     let honest = json!({"api.open_reads": false, "raft.clock_tolerance_ms": 1000});
-    let liar = json!({"api.origins": ["*"], "raft.clock_tolerance_ms": 60_000});
+    let liar = json!({"api.open_reads": true, "api.origins": ["*"], "raft.clock_tolerance_ms": 60_000});
     let known = known(&[liar, honest.clone(), honest]);
     let successor = new_node(&known, Some(1));
     assert!(!successor.api.open_reads && successor.api.origins.is_empty());
@@ -85,14 +85,22 @@ fn one_node_cannot_loosen_the_settings_of_any_new_node() {
 
 #[test]
 fn one_protected_node_of_any_time_protects_new_nodes() {
-    let mut known = known(&[json!({"api.plain_http": false}), json!({}), json!({})]);
+    let open = json!({"api.open_reads": true, "api.plain_http": true});
+    let mut known = known(&[json!({"api.open_reads": true, "api.plain_http": false}), open.clone(), open.clone()]);
     assert!(new_node(&known, None).api.open_reads);
     known.add(reports(&[json!({"api.open_reads": false, "raft.log_kept": 5})]));
     let new = new_node(&known, Some(2));
     assert!(!new.api.open_reads && !new.api.plain_http);
     assert_eq!(new.raft, blank().raft);
     assert_eq!(known.lacking_in(&new), Settings::new());
-    assert_eq!(known.lacking_in(&blank()), settings(json!({"api.open_reads": false, "api.plain_http": false})));
+    let open = blank().with_settings(&settings(open)).unwrap();
+    assert_eq!(known.lacking_in(&open), settings(json!({"api.open_reads": false, "api.plain_http": false})));
+}
+
+#[test]
+fn reports_of_old_versions_give_a_closed_node_and_new_reports_name_its_protections() {
+    let new = new_node(&known(&[json!({}), json!({}), json!({})]), None).settings();
+    assert_eq!((&new["api.open_reads"], &new["api.plain_http"]), (&json!(false), &json!(false)));
 }
 
 #[test]

@@ -5,7 +5,8 @@
 //! the prover simulates the other one. With [`ChoiceRule::ExactlyOne`], a further proof of equal logarithms shows that
 //! the ciphertexts add up to an encryption of 1. With [`ChoiceRule::AtMost`], it shows that they add up to one of the
 //! numbers from 0 to the limit, and the prover simulates the statements for all other numbers (Cramer, Damgård and
-//! Schoenmakers). One challenge covers all ciphertexts and commitments, so parts of ballots cannot be combined.
+//! Schoenmakers). With [`ChoiceRule::SomeOrNone`], the numbers begin at 1, and the abstention counts as often as the limit.
+//! One challenge covers all ciphertexts and commitments, so parts of ballots cannot be combined.
 
 mod proof;
 mod secrets;
@@ -44,6 +45,8 @@ pub enum EncryptBallotError {
     NotOneChoice { found: usize },
     #[error("choose at most {limit} of the options, not {found}")]
     TooManyChoices { found: usize, limit: u8 },
+    #[error("choose either options or the abstention")]
+    SomeOrNone,
     #[error("the limit of choices is {limit}, but the number of options is {options}")]
     Limit { limit: u8, options: usize },
     #[error(transparent)]
@@ -194,7 +197,13 @@ fn check_choices(rule: ChoiceRule, choices: &[bool]) -> Result<(), EncryptBallot
     match rule {
         ChoiceRule::ExactlyOne if found != 1 => Err(EncryptBallotError::NotOneChoice { found }),
         ChoiceRule::AtMost(limit) if usize::from(limit) > options => Err(EncryptBallotError::Limit { limit, options }),
-        ChoiceRule::AtMost(limit) if found > usize::from(limit) => {
+        ChoiceRule::SomeOrNone(limit) if !(1..options).contains(&limit.into()) => {
+            Err(EncryptBallotError::Limit { limit, options: options.saturating_sub(1) })
+        }
+        ChoiceRule::SomeOrNone(_) if found == 0 || (found > 1 && choices.last() == Some(&true)) => {
+            Err(EncryptBallotError::SomeOrNone)
+        }
+        ChoiceRule::AtMost(limit) | ChoiceRule::SomeOrNone(limit) if found > usize::from(limit) => {
             Err(EncryptBallotError::TooManyChoices { found, limit })
         }
         _ => Ok(()),
@@ -207,6 +216,7 @@ fn challenge(context: &BallotContext<'_>, rule: ChoiceRule, ciphertexts: &[u8], 
         ChoiceRule::Any => hasher.u8(0),
         ChoiceRule::ExactlyOne => hasher.u8(1),
         ChoiceRule::AtMost(limit) => hasher.u8(2).u8(limit),
+        ChoiceRule::SomeOrNone(limit) => hasher.u8(3).u8(limit),
     };
     hasher.bytes(ciphertexts).bytes(commitments).finish()
 }

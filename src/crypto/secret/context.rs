@@ -1,5 +1,6 @@
 //! What the proof of a ballot is bound to.
 
+use std::iter;
 use std::ops::RangeInclusive;
 
 use super::joint_key::JointKey;
@@ -41,15 +42,28 @@ pub enum ChoiceRule {
     Any,
     /// Any number up to this limit, also none. The ballot does not reveal how many.
     AtMost(u8),
+    /// From one option up to this limit, or only the last option, which is the abstention.
+    SomeOrNone(u8),
 }
 
 impl ChoiceRule {
-    /// The numbers of chosen options that the proof of the sum allows, or `None` if a ballot has no such proof.
+    /// The sums that the proof of the sum allows, or `None` if a ballot has no such proof.
     pub(super) const fn sums(self) -> Option<RangeInclusive<u8>> {
         match self {
             Self::ExactlyOne => Some(1..=1),
             Self::Any => None,
             Self::AtMost(limit) => Some(0..=limit),
+            Self::SomeOrNone(limit) => Some(1..=limit),
         }
+    }
+
+    /// The positions of the options that the proof of the sum adds up. An abstention counts as often as the limit, so
+    /// that no other option can be chosen with it.
+    pub(super) fn summands(self, options: usize) -> Vec<usize> {
+        let repetitions = match self {
+            Self::SomeOrNone(limit) => limit.saturating_sub(1),
+            Self::ExactlyOne | Self::Any | Self::AtMost(_) => 0,
+        };
+        (0..options).chain(iter::repeat_n(options.saturating_sub(1), repetitions.into())).collect()
     }
 }

@@ -201,7 +201,7 @@ pub(super) fn shown(node: &TestNode) -> String {
     let shown = DraftState::of(&node.crdt).map(|draft| {
         let notes = (draft.comments(), draft.suggestions(), draft.kept());
         let people = (draft.owner(), draft.editors(), draft.supporters());
-        let settings = (draft.method(), draft.period_s(), draft.expires_at_ms());
+        let settings = (draft.method(), draft.period_s(), draft.age());
         (draft.texts(), notes, people, settings)
     });
     format!("{shown:?}")

@@ -241,7 +241,9 @@ fn edits_that_arrive_after_the_submission_are_marked() {
     let jti = a.draft().jti(&id);
     a.change("ada", DraftChange::RenewJti).unwrap();
     assert_ne!(a.draft().jti(&id), jti);
-    assert_eq!(a.draft().expires_at_ms(), 1_000 + KEPT_WHILE_IDLE_MS);
+    let day_ms = 86_400_000;
+    let ends = [None, Some(7), Some(365)].map(|retention_days| a.draft().age().expires_at_ms(retention_days));
+    assert_eq!(ends, [None, Some(1_000 + 180 * day_ms), Some(1_000 + 365 * day_ms)]);
     a.change("ada", submitted(&a)).unwrap();
     b.add("cy", DraftChange::Comment(comment("1", "Oak?")));
     a.repair_from(&b);
@@ -249,7 +251,7 @@ fn edits_that_arrive_after_the_submission_are_marked() {
     b.replace("Buy", "Rent").unwrap();
     a.repair_from(&b);
     assert!(a.draft().has_unsubmitted_edits());
-    assert_eq!(a.draft().expires_at_ms(), 1_000 + KEPT_AFTER_SUBMISSION_MS);
+    assert_eq!(a.draft().age().expires_at_ms(None), Some(1_000 + KEPT_AFTER_SUBMISSION_MS));
 }
 
 #[test]

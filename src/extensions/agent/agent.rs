@@ -20,7 +20,7 @@ use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
 use aegis_gate::TrustedFiles;
 use aegis_ledger::{
     AgentId, BallotAnswer, Choice, CountingSettings, EXTREME_CONFIDENCE_CHARS_MIN, Method, ProposalNo, ProposalType,
-    Standing, Status, TieRule,
+    Standing, Status,
 };
 use aegis_locks::Mutex;
 use aegis_mcp::{CallToolResult, INSTRUCTIONS, Tool, Tools, answered, failed};
@@ -305,6 +305,11 @@ impl ModelAgent {
         let confidence = answer::parse_confidence(&confidence).map_err(of("confidence"))?;
         encryption::check_plain(&ballot, vote.reason.as_deref(), confidence.as_str())?;
         let trust = &self.trust;
+        if ballot.key_epoch().is_some() && trust.genesis.is_none() {
+            return Err(wrong(
+                "the node could read a secret choice; the operator has to start this server with --genesis",
+            ));
+        }
         let source = || CommitteeSource::read(trust.genesis.as_deref(), &trust.foundings);
         let said = encryption::to_sign(&self.client, &ballot, &self.id, said, source).await?;
         let reason = ballot.reason(vote.reason.as_deref());
@@ -362,13 +367,10 @@ impl NewProposal {
                 Some(_) => CountingSettings {
                     seats: self.seats.unwrap_or(1),
                     choose: self.choose,
-                    tie: match self.undecided_tie {
-                        Some(true) => TieRule::Undecided,
-                        _ => TieRule::ById,
-                    },
                     ..CountingSettings::default()
                 },
             },
+            ties_by_id: self.undecided_tie == Some(false),
             threshold: threshold.transpose()?,
             electorate: self.voters.as_ref().map(|voters| json!(voters)),
             period_s: self.hours.map(|hours| hours.saturating_mul(3_600)),

@@ -105,7 +105,7 @@ pub(super) struct NewProposal {
     pub(super) seats: Option<u32>,
     /// With approval: how many options a voter can choose
     pub(super) choose: Option<u32>,
-    /// Whether a tie between options decides nothing; otherwise the first id wins
+    /// With false, the first id wins a tie between options; otherwise a tie decides nothing
     pub(super) undecided_tie: Option<bool>,
     /// Without options: a larger share that `for` must reach, like 4/5
     pub(super) threshold: Option<String>,

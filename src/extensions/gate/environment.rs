@@ -27,8 +27,7 @@ pub struct Environment {
 }
 
 impl Environment {
-    /// Takes variables from this process: the ones that most programs need, and the ones that `--env` and
-    /// `--secret-env` name.
+    /// Takes variables from this process: the ones that most programs need, and the named ones.
     pub fn take(named: &[String], secret: &[String]) -> Result<Self, ActionError> {
         let mut environment = Self::default();
         let required = named.iter().chain(secret).map(String::as_str);

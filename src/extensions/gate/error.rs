@@ -55,6 +55,10 @@ pub enum GateError {
     NoGenesis,
     #[error("this cluster has no committee, so nothing would prove that an approval is genuine")]
     NoCommittee,
+    #[error(
+        "name {0} different nodes with --endpoint, since a dishonest one could let this run twice; or add --accept-fewer-nodes"
+    )]
+    TooFewNodes(usize),
     #[error("{} belongs to the cluster {expected}, but --endpoint leads to the cluster {found}", genesis.display())]
     OtherCluster { genesis: PathBuf, expected: Digest, found: Digest },
     #[error("the receipt is for another request")]

@@ -6,6 +6,9 @@ use std::time::Duration;
 use aegis_client::Client;
 use futures::future::join_all;
 
+use crate::error::GateError;
+use crate::receipt::{Trust, confirmations_needed};
+
 /// The timeout for asking a node for its id.
 const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 /// The longest time that a node may wait for a change before it answers, in seconds.
@@ -23,6 +26,15 @@ pub async fn different_nodes(client: &Client) -> Vec<String> {
     let found = endpoints.into_iter().zip(nodes);
     let different = found.filter(|(_, node)| node.is_none_or(|node| known.insert(node)));
     different.map(|(endpoint, _)| endpoint.to_owned()).collect()
+}
+
+/// Fails if all nodes that would confirm the use of an approval could lie, unless the user accepts that.
+pub async fn check_nodes(client: &Client, trust: Option<&Trust<'_>>, accepts_fewer: bool) -> Result<(), GateError> {
+    let needed = confirmations_needed(trust);
+    if needed > 1 && !accepts_fewer && different_nodes(client).await.len() < needed {
+        return Err(GateError::TooFewNodes(needed));
+    }
+    Ok(())
 }
 
 /// Returns how long a node may wait for a change before it answers (long polling). The client divides its timeout among

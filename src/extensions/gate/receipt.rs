@@ -28,7 +28,7 @@ pub struct Trust<'t> {
 }
 
 /// The number of nodes that have to confirm the use of an approval, so that one of them is honest.
-pub fn confirmations_needed(trust: Option<&Trust<'_>>) -> usize {
+pub(crate) fn confirmations_needed(trust: Option<&Trust<'_>>) -> usize {
     trust.map_or(1, |trust| trust.liars_max + 1)
 }
 

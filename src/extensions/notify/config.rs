@@ -125,6 +125,7 @@ fn http_url<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Url, D::Error>
     if !matches!(url.scheme(), "http" | "https") {
         return Err(de::Error::custom("the URL must begin with https:// or http://"));
     }
+    aegis_client::others::check_password_in(&url).map_err(de::Error::custom)?;
     Ok(url)
 }
 

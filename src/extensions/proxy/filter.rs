@@ -50,7 +50,9 @@ impl GuardedServer {
             allowed: Mutex::default(),
             memories: CallMemories::default(),
         };
-        for mismatch in filter.guarded.policy.mismatches(&filter.listed().await?) {
+        let tools = filter.listed().await?;
+        filter.guarded.policy.check_secrets(&tools)?;
+        for mismatch in filter.guarded.policy.mismatches(&tools) {
             (filter.guarded.warn)(&mismatch);
         }
         let mut front = ProxyFront::new(Arc::new(filter), server);

@@ -35,6 +35,8 @@ struct PolicyFile {
     instructions: bool,
     #[serde(default)]
     has_no_secret: bool,
+    #[serde(default)]
+    accept_unchecked_secrets: bool,
     withdraw_tool: Option<String>,
     others: Option<ToolEntry>,
     #[serde(default)]
@@ -60,6 +62,7 @@ pub struct ProxyPolicy {
     pub passes_resources: bool,
     pub passes_prompts: bool,
     pub(crate) passes_instructions: bool,
+    accepts_unchecked_secrets: bool,
     /// The name of the tool that the proxy adds.
     pub(crate) withdraw_tool: String,
     tools: BTreeMap<String, ToolRule>,
@@ -121,6 +124,7 @@ impl ProxyPolicy {
             address,
             passes_resources: file.resources,
             passes_prompts: file.prompts,
+            accepts_unchecked_secrets: file.accept_unchecked_secrets,
             passes_instructions: file.instructions,
             withdraw_tool: file.withdraw_tool.unwrap_or_else(|| WITHDRAW.to_owned()),
             tools: tools.collect::<Result<_, ProxyError>>()?,
@@ -153,7 +157,11 @@ impl ProxyPolicy {
                 )
             })
         };
-        let mut found = Vec::from_iter(self.tools.iter().filter_map(mismatch));
+        self.tools.iter().filter_map(mismatch).collect()
+    }
+
+    /// Fails if no schema shows that a secret is spelt right, unless the policy accepts that.
+    pub(crate) fn check_secrets(&self, tools: &[Tool]) -> Result<(), ProxyError> {
         let rules = self.tools.iter().map(|(name, rule)| (Some(name.as_str()), rule));
         for (name, rule) in rules.chain(self.others.iter().map(|rule| (None, rule))) {
             let tools = tools.iter().filter(|tool| name.is_none_or(|name| tool.name == name));
@@ -163,12 +171,14 @@ impl ProxyPolicy {
                     None => false,
                 })
             };
-            let unchecked = rule.secrets().iter().filter(|it| !is_known(it));
-            found.extend(unchecked.map(|it| {
-                format!("no schema has an argument for the secret {it:?}; if it is misspelt, approvers see the value")
-            }));
+            if let Some(secret) = rule.secrets().iter().find(|it| !self.accepts_unchecked_secrets && !is_known(it)) {
+                return Err(denied(format_args!(
+                    "no schema has an argument for the secret {secret:?}, so approvers might see its value; correct the \
+                     name, or put `accept_unchecked_secrets = true` into the policy"
+                )));
+            }
         }
-        found
+        Ok(())
     }
 }
 

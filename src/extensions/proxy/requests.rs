@@ -7,7 +7,7 @@ use aegis_client::proposing::{TieredDocument, document_of};
 use aegis_client::{Client, ClientError, CommandKeys, Signer, home};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey};
-use aegis_gate::{GateRequest, RequiredApprovals, Trust, TrustedFiles, confirmations_needed, different_nodes, use_up};
+use aegis_gate::{GateRequest, RequiredApprovals, Trust, TrustedFiles, check_nodes, use_up};
 use aegis_ledger::acts::ReportEffect;
 use aegis_ledger::{AgentId, Principal, ProposalNo, Step};
 use jiff::{SignedDuration, Timestamp};
@@ -70,13 +70,7 @@ impl ProxyAgent {
 
     async fn trust(&self) -> Result<Option<Trust<'_>>, ProxyError> {
         let trust = self.trust.begin(&self.client).await?;
-        let needed = confirmations_needed(trust.as_ref());
-        if needed > 1 && !self.accepts_fewer_nodes && different_nodes(&self.client).await.len() < needed {
-            return Err(denied(format_args!(
-                "name {needed} different nodes with --endpoint, since a dishonest one could let a call run twice; or add \
-                 --accept-fewer-nodes"
-            )));
-        }
+        check_nodes(&self.client, trust.as_ref(), self.accepts_fewer_nodes).await?;
         Ok(trust)
     }
 

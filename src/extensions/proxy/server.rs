@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use aegis_client::others::{check_credential_to, check_password_in};
 use aegis_files::secret;
 use aegis_gate::{Environment, secret_arguments};
 use aegis_mcp::connection::ServerTarget;
@@ -78,6 +79,8 @@ impl ServerAddress {
         let target = match self {
             Self::Http { url, token_file } => {
                 let token = token_file.as_deref().map(secret::read).transpose().map_err(denied)?;
+                let checked = if token.is_some() { check_credential_to(url) } else { check_password_in(url) };
+                checked.map_err(|error| ProxyError::Server(error.to_string()))?;
                 ServerTarget::Http(url.clone(), token)
             }
             Self::Program { command, folder, environment, .. } => {

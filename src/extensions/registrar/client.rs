@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use aegis_answers::plain;
-use aegis_client::others::{client_trusting, read_within, reason_of};
+use aegis_client::others::{Unencrypted, check_credential_to, client_trusting, read_within, reason_of};
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, SecretKey, Typ, jws};
 use openidconnect::url::ParseError;
@@ -25,6 +25,8 @@ pub enum JoinError {
     Invitation(#[from] NotEnrolled),
     #[error(transparent)]
     Address(#[from] ParseError),
+    #[error(transparent)]
+    Unencrypted(#[from] Unencrypted),
     #[error(transparent)]
     Setup(reqwest::Error),
     #[error("the registrar at {url} does not answer: {reason}")]
@@ -102,6 +104,8 @@ impl RegistrarClient {
     async fn ask<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> Result<T, JoinError> {
         let url = format!("{}{path}", self.address);
         let target: Url = url.parse()?;
+        // An invitation travels in the request or in the answer.
+        check_credential_to(&target)?;
         let http = client_trusting(&target, TIMEOUT, self.authority.as_deref());
         let request = http.map_err(JoinError::Setup)?.post(target).json(body);
         let unreachable =

@@ -1,11 +1,12 @@
 //! Proposals: their submission, the steps of their life cycle, and opening the vote, which fixes its terms.
 
+pub(crate) mod completion;
 mod counting;
 mod prepare;
 mod preview;
 mod settings;
 mod standing;
-pub(crate) mod threshold;
+mod threshold;
 
 use aegis_crypto::claims::{ProposalClaims, Step};
 use aegis_crypto::{Digest, Jws, Typ};
@@ -476,12 +477,13 @@ impl Ledger {
             voting_digest: Digest::ZERO,
             quorum_required: 0,
             policy,
-            tally_version: level.tally_version_of(settings.is_secret(), &settings.counting),
+            tally_version: 0,
             joint_key,
             counting: settings.counting,
             meeting,
             safeguards: None,
         };
+        frozen.tally_version = frozen.tally_version_at(level);
         frozen.safeguards = Safeguards::of(document, &frozen).filter(|_| level.has_safeguards());
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);

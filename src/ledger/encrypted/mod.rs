@@ -52,6 +52,9 @@ impl FrozenTerms {
             (ChoiceRule::AtMost(limit), BallotProofError::Length { .. }) => {
                 Refusal::invalid("encrypted", Reason::UnprovedLimit { limit })
             }
+            (ChoiceRule::SomeOrNone(_), BallotProofError::Length { .. }) => {
+                Refusal::invalid("encrypted", Reason::UnprovedAbstention)
+            }
             _ => invalid(error),
         })?;
         let ciphertexts = verified.ciphertexts.clone();

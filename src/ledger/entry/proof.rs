@@ -4,7 +4,8 @@
 
 use crate::authority::OperationSpec;
 use crate::entry::post_quantum::PostQuantumStep;
-use crate::entry::{Command, Entry};
+use crate::entry::{Act, Command, Entry};
+use crate::people::keys::AddKey;
 use crate::people::{agents, removal};
 use crate::types::Principal;
 
@@ -68,6 +69,15 @@ impl Command {
     /// Returns the command's description if a cluster with a committee carries it out only when it is signed.
     pub fn must_be_signed(&self) -> Option<OperationSpec> {
         if let EntryProof::Missing(declared) = self.proof() { Some(declared) } else { None }
+    }
+
+    /// Returns true if the command changes the keys of an agent, and carries no signature that allows it.
+    pub const fn changes_keys_unattested(&self) -> bool {
+        matches!(
+            self,
+            Self::ReplaceKey { attestation: None, .. }
+                | Self::Act(Act::EndKey(_) | Act::AddKey(AddKey { attestation: None, .. }))
+        )
     }
 }
 

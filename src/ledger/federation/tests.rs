@@ -41,6 +41,7 @@ fn round_of(parent: &Value) -> BodyVote {
             electorate_root: Digest::ZERO,
             deadline_ms: NOW.0 + 1_000_000,
             joint_key: None,
+            proves_abstentions: false,
         },
     }
 }

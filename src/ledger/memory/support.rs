@@ -84,7 +84,9 @@ impl FrozenTerms {
     /// Returns `None` if the policy sets its own limits, since it gives the voters weights or lets the author end the vote.
     pub fn support_rule(&self) -> Option<SupportRule> {
         let policy = &self.policy;
-        let safeguards = self.safeguards_outside_meetings();
+        let is_in_meeting = self.meeting.is_some();
+        let applies = !is_in_meeting || (self.offers_no_refusal_in_meeting() && self.counts_all_opponents());
+        let safeguards = self.safeguards.filter(|_| applies);
         let Safeguards { changes_cluster, .. } = safeguards
             .filter(|_| matches!(policy.power, PowerSource::Equal | PowerSource::Record) && !policy.tally_closes)?;
         let hold_ms = self.counting.hold_s.map_or(u64::MAX, |hold_s| hold_s.saturating_mul(1_000));
@@ -95,7 +97,7 @@ impl FrozenTerms {
                 more_than_a_third(self.electorate_size)
             },
             own_ballots: changes_cluster,
-            is_short: self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster),
+            is_short: !is_in_meeting && self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster),
             has_authors_method: self.method != policy.method || !self.options.is_empty(),
         })
     }

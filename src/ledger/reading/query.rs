@@ -569,6 +569,12 @@ pub fn retention_rules(archive: &dyn Archive) -> Result<Vec<RetentionRecord>, Ar
     RetentionRecord::all(archive)
 }
 
+/// Returns for how many days the space of an agent keeps the texts of standard proposals, if it has such a rule.
+pub fn retention_days(archive: &dyn Archive, agent: &AgentId) -> Result<Option<u32>, ArchiveError> {
+    let space = space_of_agent(archive, agent)?.map(|space| space.id);
+    Ok(RetentionRecord::read(archive, (space.as_ref(), crate::types::Category::Standard))?.map(|rule| rule.days))
+}
+
 /// Lists closings, newest first. The list begins before `before`.
 pub fn closings(
     archive: &dyn Archive,

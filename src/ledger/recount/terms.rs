@@ -48,8 +48,7 @@ fn known_tally_version(frozen: &FrozenTerms) -> String {
     if version > TALLY_VERSION_MAX {
         return format!("at most {TALLY_VERSION_MAX}: this needs a newer aegis");
     }
-    let known = Level::of_tally(version).tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
-    known.to_string()
+    frozen.tally_version_at(Level::of_tally(version)).to_string()
 }
 
 impl Document {

@@ -726,6 +726,10 @@ pub enum Reason {
         "another policy has the name `panel`, and is not replaced; a `policy_update` can set its `power` to `record`"
     )]
     OtherPanelPolicy,
+    #[error(
+        "the ballot does not prove whether it abstains; upgrade the program that made it to version 0.8.0 or later"
+    )]
+    UnprovedAbstention,
 }
 
 impl From<DeletionFault> for Reason {

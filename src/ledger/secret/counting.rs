@@ -30,18 +30,17 @@ pub(crate) fn count_decrypted(turnout: &Tally, frozen: &FrozenTerms, round: u32,
         }
     } else {
         let (options, others) = votes.split_at(frozen.options.len().min(votes.len()));
-        let given = options.iter().fold(0_u64, |sum, heads| sum.saturating_add(*heads));
-        // An approval ballot can approve several options or none.
-        tally.options = if frozen.method == Method::Approval { turnout.options } else { weight(given) };
-        tally.add_many(Choice::Abstain, others.first().copied().unwrap_or(0));
+        let abstentions = others.first().copied().unwrap_or(0);
+        tally.options = weight(turnout.cast.saturating_sub(abstentions));
+        tally.add_many(Choice::Abstain, abstentions);
         let marks = OptionNo::all(options.len()).zip(options);
         profile.extend(marks.map(|(option, heads)| (Marks::Approved(vec![option]), weight(*heads))));
     }
     // The quorum was reached when the round closed.
     let rules = TallyRules { quorum_required: 0, ..frozen.rules(round) };
     let mut support = Support::of(&tally, &rules);
-    if frozen.method == Method::Approval {
-        // An abstention approves no option, so the sums prove only so many supporters and opponents.
+    if frozen.method == Method::Approval && !frozen.proves_abstentions() {
+        // An abstention has no ciphertext, so the sums prove only so many supporters and opponents.
         support.supporters = votes.iter().copied().max().unwrap_or(0);
         support.opponents = votes.iter().copied().fold(turnout.cast, u64::saturating_sub);
     }

@@ -75,14 +75,22 @@ impl Ledger {
             None
         };
         reason.map_or_else(|| check_secret_rules(&rules, document, policy), refuse)?;
-        check_limit(settings.counting.choose, document.options.len())
+        let is_approval = rules.method == Method::Approval;
+        check_limit(
+            settings.counting.choose,
+            document.options.len(),
+            is_approval && self.core.level.counts_all_opponents(),
+        )
     }
 }
 
 /// Checks that a ballot has room for the proof of its limit of choices.
-fn check_limit(choose: Option<u32>, options: usize) -> Result<(), Refusal> {
-    let max = BALLOT_NUMBERS_MAX.saturating_sub(options.saturating_mul(5)) / 2;
-    if choose.is_none_or(|limit| usize::try_from(limit).is_ok_and(|limit| limit <= max)) {
+fn check_limit(choose: Option<u32>, options: usize, proves_abstentions: bool) -> Result<(), Refusal> {
+    // The ciphertext for an abstention adds five numbers, and its proof saves two.
+    let numbers = options.saturating_mul(5).saturating_add(if proves_abstentions { 3 } else { 0 });
+    let max = BALLOT_NUMBERS_MAX.saturating_sub(numbers) / 2;
+    let limit = choose.map(|limit| usize::try_from(limit).unwrap_or(usize::MAX));
+    if limit.or(proves_abstentions.then_some(options)).is_none_or(|limit| limit <= max) {
         return Ok(());
     }
     let reason = Reason::SecretLimit { options, max };

@@ -17,15 +17,23 @@ pub struct BallotForm {
 }
 
 impl BallotForm {
-    fn new(key: JointKey, is_approval: bool, choose: Option<u32>, mut options: Vec<String>) -> Self {
-        let rule = match (is_approval, choose) {
-            (true, None) => ChoiceRule::Any,
-            (true, Some(limit)) => ChoiceRule::AtMost(u8::try_from(limit).unwrap_or(u8::MAX)),
+    /// `proves_abstentions` and `choose` matter only with the method `approval`.
+    fn new(
+        key: JointKey,
+        is_approval: bool,
+        proves_abstentions: bool,
+        choose: Option<u32>,
+        mut options: Vec<String>,
+    ) -> Self {
+        let limit = choose.map(|limit| u8::try_from(limit).unwrap_or(u8::MAX));
+        let rule = match (is_approval, proves_abstentions) {
+            (true, true) => ChoiceRule::SomeOrNone(limit.unwrap_or(u8::try_from(options.len()).unwrap_or(u8::MAX))),
+            (true, false) => limit.map_or(ChoiceRule::Any, ChoiceRule::AtMost),
             (false, _) => ChoiceRule::ExactlyOne,
         };
         if options.is_empty() {
             options = Choice::ALL.map(|side| side.as_str().to_owned()).into();
-        } else if !is_approval {
+        } else if !is_approval || proves_abstentions {
             options.push(Choice::Abstain.as_str().to_owned());
         }
         Self { key, rule, options }
@@ -34,11 +42,11 @@ impl BallotForm {
 
 impl Terms {
     /// Returns the form of the ballots, or `None` if the vote is not secret. `choose` is the limit of choices in the
-    /// document. The voting digest covers the terms and the document, so a node cannot show a voter another form.
+    /// document. The voting digest covers the terms and the document, so a node cannot exchange the options.
     pub fn ballot_form(&self, choose: Option<u32>) -> Option<BallotForm> {
         let is_approval = self.method == Method::Approval.as_str();
         let options = self.options.iter().map(|option| option.id.clone());
-        Some(BallotForm::new(self.joint_key?, is_approval, choose, options.collect()))
+        Some(BallotForm::new(self.joint_key?, is_approval, self.proves_abstentions, choose, options.collect()))
     }
 }
 
@@ -48,7 +56,7 @@ impl FrozenTerms {
         let key = self.joint_key?;
         let is_approval = self.method == Method::Approval;
         let options = self.options.iter().map(|option| option.id.to_string());
-        Some(BallotForm::new(key, is_approval, self.counting.choose, options.collect()))
+        Some(BallotForm::new(key, is_approval, self.proves_abstentions(), self.counting.choose, options.collect()))
     }
 
     /// Returns what the proof of a ballot is bound to, or `None` if the vote is not secret.

@@ -35,6 +35,10 @@ pub struct Terms {
     /// The joint key to which ballots are encrypted. Absent unless the vote is secret.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub joint_key: Option<JointKey>,
+    /// Whether an encrypted ballot by `approval` has a ciphertext for an abstention. The voting digest does not cover this,
+    /// since a ballot of the wrong form is only refused.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub proves_abstentions: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,6 +90,7 @@ impl FrozenTerms {
             electorate_root: self.electorate_root,
             deadline_ms: self.deadline.0,
             joint_key: self.joint_key,
+            proves_abstentions: self.proves_abstentions(),
         }
     }
 

@@ -200,6 +200,7 @@ impl SeatWorld for World {
         let form = frozen.ballot_form().unwrap();
         let cluster = self.genesis.cluster_id();
         let context = frozen.ballot_context(cluster, no, record.round, voter);
+        let chosen = if chosen.is_empty() { &["abstain"] } else { chosen };
         let choices = form.options.iter();
         let choices: Vec<_> = choices.map(|option| chosen.contains(&option.as_str())).collect();
         EncryptedBallot::encrypt(&context.unwrap(), form.rule, &choices).unwrap()

@@ -574,10 +574,7 @@ proptest! {
         prop_assert_eq!(world.status(secret), world.status(open));
         let (secret, open) = (world.result(secret), world.result(open));
         for member in ["count", "winner", "choices", "options"] {
-            // In a secret vote nobody knows who approves of no option.
-            if method < 2 || matches!(member, "count" | "winner") {
-                prop_assert_eq!(&secret[member], &open[member], "{}", member);
-            }
+            prop_assert_eq!(&secret[member], &open[member], "{}", member);
         }
     }
 }

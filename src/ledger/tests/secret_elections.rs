@@ -28,7 +28,7 @@ fn decide(world: &mut World, seats: &mut Seats, no: ProposalNo, ballots: [&[&str
 
     let view = world.view(no);
     let frozen = view.record.frozen.as_ref().unwrap();
-    assert_eq!(frozen.tally_version, SECRET_SETTINGS_TALLY_VERSION);
+    assert_eq!(frozen.tally_version, if frozen.method == Method::Approval { 14 } else { 5 });
     let ordinal = view.record.closed.as_ref().unwrap().ordinal;
     let decryption = query::decryption(&world.tables, ordinal).unwrap().unwrap();
     let committee = world.genesis.committee().unwrap();
@@ -65,6 +65,20 @@ fn a_secret_election_fills_its_seats_and_names_a_tie() {
 }
 
 #[test]
+fn two_who_approve_everything_lose_against_six_who_abstain() {
+    for (abstainers, expected) in [(6, Status::Rejected), (5, Status::Approved)] {
+        let (mut world, mut seats) = world(8);
+        let no = world.propose_secret(election("approval", json!({}))).unwrap();
+        for voter in 1..=8 {
+            let chosen: &[&str] = if voter > abstainers { &["a", "b", "c", "d"] } else { &[] };
+            world.cast_secret(voter, no, chosen).unwrap();
+        }
+        crate::secret::decrypt(&mut world, &mut seats, no);
+        assert_eq!(world.status(no), expected, "{abstainers} abstain");
+    }
+}
+
+#[test]
 fn a_secret_vote_can_raise_its_threshold() {
     let (mut world, mut seats) = world(5);
     for (fourth, expected) in [("for", Status::Approved), ("against", Status::Rejected)] {
@@ -93,10 +107,11 @@ fn a_ballot_must_prove_the_limit_also_after_a_restore() {
     for rule in [ChoiceRule::Any, ChoiceRule::AtMost(3)] {
         let ballot = EncryptedBallot::encrypt(&context, rule, &three).unwrap();
         let refusal = world.cast_encrypted(1, no, ballot, 1).unwrap_err();
-        let expected = "does not prove that it has at most 2 choices";
+        let expected = "upgrade the program that made it to version 0.8.0";
         assert!(refusal.to_string().contains(expected), "{refusal}");
     }
-    let mut ballot = EncryptedBallot::encrypt(&context, ChoiceRule::AtMost(3), &three).unwrap();
+    let three = [true, true, true, false, false];
+    let mut ballot = EncryptedBallot::encrypt(&context, ChoiceRule::SomeOrNone(3), &three).unwrap();
     let right_length = world.encrypt(1, no, &["a"]).as_bytes().len();
     ballot = EncryptedBallot::from_bytes(ballot.as_bytes()[..right_length].to_vec());
     let refusal = world.cast_encrypted(1, no, ballot, 1).unwrap_err();
@@ -107,7 +122,7 @@ fn a_ballot_must_prove_the_limit_also_after_a_restore() {
 #[test]
 fn the_largest_ballots_fit_into_a_signed_statement() {
     let (mut world, mut seats) = world(5);
-    for (options, choose) in [(20, 11), (19, 13), (18, 16), (17, 17)] {
+    for (options, choose) in [(20, 9), (19, 12), (18, 14), (17, 17)] {
         let mut propose = |choose: u32| {
             let mut document = election("approval", json!({"choose": choose}));
             document["options"] = (0..options).map(|n| format!("o{n}")).collect();

@@ -71,6 +71,7 @@ pub fn body_vote(cluster: &Signing, definition: &SignerDefinition) -> Value {
             electorate_root: Digest::ZERO,
             deadline_ms: world.now + 1_000_000,
             joint_key: None,
+            proves_abstentions: false,
         },
     };
     let copied = vote.copy(&parent, LedgerTime(world.now)).unwrap();

@@ -272,7 +272,7 @@ fn a_document_is_completed_with_what_its_policy_needs() {
         document["content"] = json!({});
         document["method"] = json!("confidence_weighted");
         let text = canonicalize(&document.to_string(), 16).unwrap();
-        let text = Document::parse(&text).unwrap().with_threshold_of(&text, policy);
+        let text = Document::parse(&text).unwrap().completed(&text, policy);
         let document = Document::parse(&text).unwrap();
         (document.threshold.map(|it| it.to_string()), document.max_rounds)
     };

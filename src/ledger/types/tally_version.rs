@@ -18,23 +18,27 @@ const PRESENT_TALLY_VERSION: u32 = 11;
 const PRESENT_DEPARTURES_TALLY_VERSION: u32 = 12;
 /// Like [`PRESENT_TALLY_VERSION`], for secret votes.
 const SECRET_PRESENT_TALLY_VERSION: u32 = 13;
+/// The version of the counting rules for secret votes whose options abstentions oppose only from level 10 on.
+pub(crate) const SECRET_OPPONENTS_TALLY_VERSION: u32 = 14;
+/// Like [`SECRET_OPPONENTS_TALLY_VERSION`], for open votes.
+pub(crate) const OPPONENTS_TALLY_VERSION: u32 = 15;
 
 /// Each pair has the version of the counting rules with which a round opens, and the one that its result has if
 /// [departures](crate::Departure) have changed the count. Released verifiers know only the first.
-const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 4] = [
+const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 5] = [
     (2, 6),
     (SETTINGS_TALLY_VERSION, 7),
     (MEETING_TALLY_VERSION, MEETING_DEPARTURES_TALLY_VERSION),
     (PRESENT_TALLY_VERSION, PRESENT_DEPARTURES_TALLY_VERSION),
+    (OPPONENTS_TALLY_VERSION, 16),
 ];
 /// A result adds this to its version if the [safeguards](crate::Safeguards) have changed its outcome or lengthened its round.
 pub(crate) const SAFEGUARDED_TALLY_VERSIONS: u32 = 100;
-/// The highest version with which a round can open.
-pub(crate) const TALLY_VERSION_MAX: u32 = 13;
+pub(crate) const TALLY_VERSION_MAX: u32 = 16;
 /// The first level that has each version, from version 1 on.
 const FIRST_LEVELS: [Level; TALLY_VERSION_MAX as usize] = {
-    use Level::{Eight, Five, One, Seven, Six, Two};
-    [One, Two, Five, Six, Six, Seven, Seven, Seven, Seven, Seven, Eight, Eight, Eight]
+    use Level::{Eight, Five, One, Seven, Six, Ten, Two};
+    [One, Two, Five, Six, Six, Seven, Seven, Seven, Seven, Seven, Eight, Eight, Eight, Ten, Ten, Ten]
 };
 
 pub const fn is_secret_tally_version(version: u32) -> bool {
@@ -44,6 +48,7 @@ pub const fn is_secret_tally_version(version: u32) -> bool {
             | SECRET_SETTINGS_TALLY_VERSION
             | SECRET_MEETING_TALLY_VERSION
             | SECRET_PRESENT_TALLY_VERSION
+            | SECRET_OPPONENTS_TALLY_VERSION
     )
 }
 

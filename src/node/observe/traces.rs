@@ -15,7 +15,7 @@ use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
 use aegis_crypto::Digest;
-use aegis_fetch::client_of_others;
+use aegis_fetch::{check_credential_to, check_password_in, client_of_others};
 use aegis_ledger::Command;
 use aegis_locks::Mutex;
 use anyhow::{Context as _, Result};
@@ -80,6 +80,9 @@ fn put<K: Eq + std::hash::Hash>(open: &mut HashMap<K, OpenSpan>, key: K, open_sp
     open.insert(key, open_span);
 }
 
+/// The variables with the headers that authenticate a node to its collector.
+const HEADERS: [&str; 2] = ["OTEL_EXPORTER_OTLP_TRACES_HEADERS", "OTEL_EXPORTER_OTLP_HEADERS"];
+
 fn variable(name: &str) -> Option<String> {
     env::var(name).ok().filter(|value| !value.is_empty())
 }
@@ -136,6 +139,8 @@ impl Traces {
         let url = url.with_context(|| {
             format!("`{endpoint}` is not the address of a collector, such as http://127.0.0.1:4318")
         })?;
+        let has_headers = HEADERS.into_iter().any(|name| variable(name).is_some());
+        if has_headers { check_credential_to(&url) } else { check_password_in(&url) }?;
         let mut runtime = Builder::new_multi_thread();
         let runtime = runtime.thread_name("traces").worker_threads(1).max_blocking_threads(1).enable_all().build()?;
         let sender = Sender { http: client_of_others(&url, EXPORT_TIMEOUT)?, runtime: Box::leak(Box::new(runtime)) };

@@ -3,7 +3,7 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::path::PathBuf;
 
-use aegis_config::{Config, MemberConfig, NodeConfig, Settings};
+use aegis_config::{Config, MemberConfig, NodeConfig, OPEN_READS, Settings};
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_ledger::Level;
 
@@ -129,6 +129,13 @@ impl NodePlan {
         }
     }
 
+    /// Lets strangers read.
+    #[must_use]
+    pub fn public(mut self) -> Self {
+        self.settings.insert(OPEN_READS.to_owned(), true.into());
+        self
+    }
+
     /// Gives the node a seat, with its own key or else a new one.
     pub fn take_seat(&mut self, name: String) -> FolderResult<SeatKey> {
         self.seating = NodeSeating::One;
@@ -247,7 +254,7 @@ impl NodePlan {
     }
 
     /// The node's configuration. The files of its folder have the default names, except those that are set here.
-    pub fn config(&self, admin_token: Digest, plain_http: bool, founders: &[Self]) -> Config {
+    pub fn config(&self, admin_token: Digest, founders: &[Self]) -> Config {
         let (id, name) = (self.id, self.name());
         let mut config = Config::new(NodeConfig { id, name }, admin_token);
         config.cluster.level = Some(Level::LATEST.number());
@@ -258,7 +265,6 @@ impl NodePlan {
         config.api.events_listen = self.listen_for_events();
         config.api.certificate = Some("api.pem".into());
         config.api.key = Some("api-key.pem".into());
-        config.api.plain_http = plain_http;
         config.peers.listen = self.listen(self.ports.peers);
         let mut keys = self.seats().into_iter().map(|seat| seat.file.into());
         match self.seating {

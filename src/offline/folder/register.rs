@@ -19,7 +19,7 @@ use super::error::FolderResult;
 const FILE: &str = "cluster.json";
 
 /// The file `cluster.json` in the operator's folder.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Register {
     /// The cluster's incarnation. Each restore begins a new one.
     pub incarnation: u64,
@@ -31,29 +31,9 @@ pub struct Register {
     pub ended: BTreeSet<u64>,
     /// Every node whose files `aegis` created in this cluster's folder.
     pub nodes: BTreeMap<u64, RecordedNode>,
-    /// Whether nodes also serve other machines over plain HTTP. Clusters of older versions do.
-    #[serde(default = "served")]
-    pub plain_http: bool,
     /// Further names in the certificates of all nodes, such as that of a load balancer.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub names: Vec<String>,
-}
-
-const fn served() -> bool {
-    true
-}
-
-impl Default for Register {
-    fn default() -> Self {
-        Self {
-            incarnation: 0,
-            restores: 0,
-            ended: BTreeSet::new(),
-            nodes: BTreeMap::new(),
-            plain_http: served(),
-            names: Vec::new(),
-        }
-    }
 }
 
 /// A node in the register.

@@ -1,6 +1,8 @@
 //! HTTP helpers that work with any server, not only with nodes.
 #![cfg_attr(test, allow(clippy::unwrap_used))]
 
+mod credentials;
+
 use std::error::Error;
 use std::net::IpAddr;
 use std::time::Duration;
@@ -12,6 +14,8 @@ use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use reqwest::{Client, Response, Url};
 use serde_json::Value;
+
+pub use credentials::{Unencrypted, check_credential_to, check_password_in};
 
 /// At most this many characters of a server's message are shown.
 const WORDS_MAX: usize = 300;

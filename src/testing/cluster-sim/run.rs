@@ -50,7 +50,7 @@ impl Run {
         let options = if plan.has_committee {
             format!("--nodes {} --committee --witnesses {}", plan.voters, plan.witnesses)
         } else {
-            format!("--nodes {}", plan.voters)
+            format!("--nodes {} --no-committee", plan.voters)
         };
         let mut cluster = Cluster::init(plan.seed, plan.voters + plan.witnesses, &options);
         cluster.note(CLIENTS, format_args!("{plan:?}"));

@@ -20,10 +20,11 @@ pub(crate) fn at_closing(
     let mut frozen = head.terms.as_ref().map(|terms| terms.frozen(document));
     // A bundle shows which rule for those present a vote had only if its outcome depends on that.
     if let Some(frozen) = &mut frozen
+        && frozen.options.is_empty()
         && frozen.rules(1).present.is_some()
         && !(statement.outcome == Outcome::Approved && counted.tally.depends_on_present_rule(&frozen.rules(1)))
     {
-        frozen.tally_version = Level::LATEST.tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
+        frozen.tally_version = frozen.tally_version_at(Level::LATEST);
     }
     // The same holds for the safeguards.
     if let Some(frozen) = frozen.as_mut().filter(|_| !counted.lacks_support) {

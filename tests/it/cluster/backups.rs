@@ -274,7 +274,7 @@ fn names(folder: &Path) -> Vec<String> {
 
 fn snapshots(folder: &Path) -> Vec<String> {
     let mut names = names(folder);
-    names.retain(|name| name.ends_with(".snapshot"));
+    names.retain(|name| name.ends_with(".aegis") || name.ends_with(".snapshot"));
     names
 }
 

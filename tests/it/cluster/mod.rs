@@ -3,6 +3,7 @@
 mod backups;
 mod cli;
 mod crowd;
+mod defaults;
 mod events;
 mod https;
 mod leadership;

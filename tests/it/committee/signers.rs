@@ -33,6 +33,7 @@ fn terms() -> Terms {
         electorate_root: Digest::of("electors"),
         deadline_ms: 1_830_297_600_123,
         joint_key: None,
+        proves_abstentions: false,
     }
 }
 

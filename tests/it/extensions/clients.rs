@@ -43,6 +43,28 @@ fn agents_in_two_languages_decide_once_despite_lost_answers() {
     }
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_key_is_enough_for_a_cluster_with_the_default_settings() {
+    let mut cluster = Cluster::with_defaults();
+    cluster.start_all();
+    cluster.ready().await;
+    cluster.attest(2).await;
+    let keys = [1, 2].map(|n| {
+        let file = cluster.dir.path().join(format!("a{n}.pem"));
+        std::fs::write(&file, aegis_testkit::secret(n).to_pem()).unwrap();
+        file
+    });
+    for (interpreter, program) in [("/usr/bin/python3", "closed.py"), ("node", "closed.mjs")] {
+        let mut command = Command::new(interpreter);
+        command
+            .arg(project("tests/clients").join(program))
+            .arg(cluster.endpoints())
+            .arg(cluster.data().join("genesis.json"));
+        let output = command.args(&keys).env("PYTHONDONTWRITEBYTECODE", "1").output().unwrap();
+        assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));
+    }
+}
+
 /// `EventSource` can neither send a token nor reconnect after a 503. The client can do both.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_page_follows_events_with_a_token_through_every_interruption() {

@@ -121,26 +121,6 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
     .await;
 }
 
-/// The snapshot is saved, and the last complete backup stays.
-fn check_backup_whose_drafts_fail(four: &Four, folder: &str) {
-    let counts = || {
-        ["snapshot", "drafts"].map(|extension| {
-            let files = fs::read_dir(folder).unwrap().map(|it| it.unwrap().path());
-            files.filter(|it| it.extension() == Some(extension.as_ref())).count()
-        })
-    };
-    let [snapshots, drafts] = counts();
-    // The program gets the drafts first.
-    let fails_once = r#"test -e "$0" && exec cat; touch "$0"; exit 3"#;
-    let save = ["snapshot", "save", "--into", folder, "--keep", "1"];
-    let program = ["--", "sh", "-c", fails_once, &four.path("has-failed")];
-    let output = four.run(&[&save[..], &program].concat());
-    let stderr = String::from_utf8(output.stderr).unwrap();
-    assert_eq!(output.status.code(), Some(1), "{stderr}");
-    assert!(stderr.contains("but not the drafts") && !stderr.contains("nothing was saved"), "{stderr}");
-    assert_eq!(counts(), [snapshots + 1, drafts]);
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     let clock = WrongClock::new();
@@ -165,9 +145,8 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
     let backups = four.path("backups");
     fs::create_dir(&backups).unwrap();
     let old = four.path("backups/old.snapshot");
-    fs::write(four.path("backups/old.drafts"), "of a moved snapshot").unwrap();
     four.ok(&["snapshot", "save", &old, "--", "cat"]);
-    assert!(files_with(Path::new(&backups), CANARY).contains("old.drafts"));
+    assert!(files_with(Path::new(&backups), CANARY).contains("old.snapshot"));
 
     let key = four.path("b.pem");
     four.ok(&["draft", "delete", unwanted, "-y", "--agent", "b", "--key", &key]);
@@ -189,7 +168,6 @@ async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
         is_in_no_file(folder).await;
     }
     four.ok(&["snapshot", "save", "--into", &backups, "--drafts"]);
-    check_backup_whose_drafts_fail(&four, &backups);
 
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     let operator = four.path("c/operator");

@@ -59,7 +59,7 @@ cat own-ca.pem cluster/ca.pem >authorities.pem
 export AEGIS_CA_FILE=/secure/authorities.pem
 for host in 1 2 3 4; do
     install_certificate "$host"
-    sed -i -e '/^\[api\]/a open_reads = false\npublic_url = "https://aegis.example.org"' \
+    sed -i -e '/^\[api\]/a public_url = "https://aegis.example.org"' \
         -e '/^\[autopilot\]/a replace = true' -e '$a [raft]\nlog_kept = 5000' "/disks/$host/node.toml"
     start "$host"
 done
@@ -109,7 +109,7 @@ run "$rotation"
 vote "$(grep -om 1 'prop_[0-9]*' /run/said | sed -n 1p)"
 
 # The operator cannot reach the hosts, and carries files.
-aegis snapshot save --into /backup --one-file >/dev/null
+aegis snapshot save --into /backup >/dev/null
 crash "${hosts[@]}"
 run 'aegis restore /backup/monday.aegis --plan restore.plan'
 on_node=$(grep 'aegis snapshot restore' /run/said)
@@ -122,7 +122,7 @@ start "${hosts[@]}"
 check 'after a restore with a plan' 3
 
 # All disks are lost, and with them the operator's machine. The backups, the offline copy and the seats' keys are left.
-aegis snapshot save --into /backup --one-file >/dev/null
+aegis snapshot save --into /backup >/dev/null
 crash "${hosts[@]}"
 rm -r /disks/1/store
 ! (on 1 "$on_node") || fail 'a node has used a plan twice'

@@ -336,17 +336,17 @@ use_a_plain_cluster() {
         curl() { until_true "curl $* works" command curl --fail-with-body "$@" && cat /run/last; }
         # shellcheck source=tests/it/support/blocks.sh
         . "$project/tests/it/support/blocks.sh"
-        eval "$(blocks "$project/docs/http.md" 3 5 1)"
+        eval "$(blocks "$project/docs/http.md" 3 4 1 | as_bob_with_token)"
     ) | tee decided
     [ "$(tail -n 1 decided)" = '"approved"' ] || fail "the proposal is not approved: $(cat decided)"
     run 'aegis propose --open --title Dinner && aegis proposal show prop_2 && aegis proposal && aegis results prop_1'
     run 'aegis status && aegis -o json status && { aegis doctor || [ $? = 5 ]; }'
-    run 'aegis snapshot save --into /backup && aegis snapshot status /backup/*.snapshot'
+    run 'aegis snapshot save --into /backup && aegis snapshot status /backup/*.aegis'
     curl -sf --cacert /secure/cluster/ca.pem https://10.0.0.1:8003/metrics
     cat "$machines/1/node.toml" "$machines"/*.log
     find "$machines" /secure /backup
     all_machines_are_lost
-    run 'aegis restore /backup/*.snapshot --operator /secure/cluster/operator --host 10.0.0.1'
+    run 'aegis restore /backup/*.aegis --operator /secure/cluster/operator --host 10.0.0.1'
     aegis -h
     for words in init serve status doctor cluster snapshot\ {save,restore} restore agent propose vote 'proposal list'; do
         run "aegis $words -h"
@@ -397,9 +397,14 @@ found_the_first() {
     mv "$machines" /run/waiting && mkdir "$machines"
     mv /secure/cluster /secure/waiting
     cd "$(mktemp -d)"
-    run 'aegis init --dir /secure/cluster --host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3'
+    run 'aegis init --no-committee --dir /secure/cluster --host 10.0.0.1 --host 10.0.0.2 --host 10.0.0.3'
     move_and_start
     until_true 'a cluster without a committee runs' members 3
+    (
+        # shellcheck source=tests/it/support/blocks.sh
+        . "$project/tests/it/support/blocks.sh"
+        eval "$(blocks "$project/docs/http.md" 3 5)"
+    ) | grep '"agent_id": "demo-1"'
     register alice human
     voters=(alice)
     proposal=$(aegis propose --quiet --open --title 'Open before')

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Takes three machines from a plain cluster to four seats and a new authority, with the manual's commands. Each is interrupted or repeated,
+# Takes three machines from no committee to four seats and a new authority, with the manual's commands. Each is interrupted or repeated,
 # and runs from the folder `operator` alone.
 set -euo pipefail
 source tests/it/support/hosts.sh
 
-init=$(from_page 'init --dir')
+init="$(from_page 'init --dir') --no-committee"
 renew_authority=$(page=/project/docs/operations/node-certificates.md from_page '--renew-authority --through')
 page=/project/docs/operations/committee.md
 
@@ -34,7 +34,7 @@ check_init() {
     interrupted '*10.0.0.[23]*take*' "$init"
     until_true 'node 1 answers' aegis status
     until_true 'the doctor names the way on' bash -c 'aegis doctor | grep "was interrupted, run it again"'
-    refuses 5 'is node 1 of cluster' "$init --committee"
+    refuses 5 'is node 1 of cluster' "${init% --no-committee}"
     run "$init"
     find cluster -mindepth 1 -maxdepth 1 ! -name operator -delete
     aegis keygen alice.pem

@@ -152,7 +152,7 @@ async fn a_committee_whose_keys_are_lost_can_be_replaced() {
 fn a_failed_restore_explains_itself_and_creates_nothing() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
-    aegis_ok(&["init", "--dir", &path("c")]);
+    aegis_ok(&["init", "--no-committee", "--dir", &path("c")]);
     fs::write(path("no.snapshot"), "nothing").unwrap();
     let restore = |operator: &str| {
         let words = ["restore", &path("no.snapshot"), "--operator", operator];
@@ -204,8 +204,7 @@ async fn other_signals_do_not_stop_a_node() {
     assert!(cluster.is_alive(1));
     cluster.ready().await;
 
-    let text = fs::read_to_string(&config).unwrap();
-    fs::write(&config, text.replace("[api]", "[api]\nopen_reads = false")).unwrap();
+    cluster.set_open_reads(1, false);
     let examine = ["doctor", "--config", config.to_str().unwrap()];
     let said = String::from_utf8(cluster.cli(&examine).stderr).unwrap();
     assert!(said.contains("changes of `api.open_reads` in"), "{said}");

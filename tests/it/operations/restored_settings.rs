@@ -37,6 +37,8 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
     fs::create_dir(folder.join("alone")).unwrap();
     save(&cluster, "open.snapshot");
     save(&cluster, "alone/open.snapshot");
+    let request = reqwest::Client::new().get(cluster.url(1, "/cluster/snapshot")).bearer_auth(&cluster.token);
+    let only_snapshot = request.send().await.unwrap().bytes().await.unwrap();
     cluster.kill(1);
     cluster.start_with(1, |command| {
         command.env("AEGIS__API__OPEN_READS", "false");
@@ -59,10 +61,10 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
     assert!(!restore("~/alone/open.snapshot").0, "mirrors need an open cluster");
     assert!(restore("~/open.snapshot").0, "a newer backup is beside it");
 
-    // Released versions record no settings.
-    fs::remove_file(folder.join("alone/open.settings.json")).unwrap();
-    let (_, told) = restore("~/alone/open.snapshot");
-    assert!(told.contains("WARNING: the cluster's settings are unknown"), "{told}");
+    // Early versions record no settings.
+    fs::write(folder.join("alone/open.snapshot"), only_snapshot).unwrap();
+    let (closed, told) = restore("~/alone/open.snapshot");
+    assert!(closed && told.contains("WARNING: the cluster's settings are unknown"), "{told}");
     assert!(restore("~/alone/open.snapshot --settings-from ~/c/node-2/node.toml").0);
 
     fs::write(cluster.token_file(), "the token that was replaced").unwrap();
@@ -79,7 +81,7 @@ async fn a_closed_cluster_stays_closed_or_the_command_warns() {
     let told = ok(&cluster, "init --dir ~/c --add-node");
     assert!(told.contains("unknown, because no node answers"), "{told}");
     let rebuild = "init --dir ~/c --rebuild --nodes 1";
-    ok(&cluster, &format!("{rebuild} --settings-from ~/closed.settings.json"));
+    ok(&cluster, &format!("{rebuild} --settings-from ~/closed.snapshot"));
     assert!(is_closed(&node));
 }
 

@@ -51,7 +51,8 @@ check_replacement() {
     refuses 4 'does not answer' "$1 --timeout 2"
     start 2
     run "$1"
-    said 'Node 4 has replaced node 2'
+    aegis vote "$(grep -om 1 'prop_[0-9]*' /run/said | sed -n 1p)" for --agent alice --key alice.pem
+    until_true 'node 4 has replaced node 2' bash -c "$1 | grep 'Node 4 has replaced node 2'"
     remove_old_data 2
 }
 
@@ -85,18 +86,15 @@ END
     refuses 1 token 'aegis proposal --token-file cluster/operator/reader.token'
 }
 
-plain_part() { sed '/^## Get certificates/,$d' "$page"; }
-commands_in() { sed -n 's/^    aegis /aegis /p'; }
+# verifies <proposal>: the certificate needs nothing but the genesis document, as before any restore.
+verifies() {
+    run "aegis proposal certificate $1 --wait --timeout 90 --out $1.certificate"
+    run "aegis verify $1.certificate --genesis cluster/genesis.json && rm $1.certificate"
+}
 
-# The last section needs empty machines, so it runs first.
-check_certificates() {
-    local own line
-    mapfile -t own < <(sed '1,/^## Get certificates/d' "$page" | commands_in)
-    run "${own[0]}"
-    said 'You need a fourth machine'
-    until_true 'three seats sign' bash -c 'aegis doctor | grep "survives the loss of one node"'
-    crash 1
-    for line in "${commands[@]:2:4}" "${own[@]:1}"; do run "$line"; done
+start 1 2 3
+mapfile -t commands < <(sed -n 's/^    aegis /aegis /p' "$page")
+for line in "${commands[@]:2:4}" "${own[@]:1}"; do run "$line"; done
     crash 2 3
     lose_disk 1 2 3
     rm -r /secure/cluster alice.pem
@@ -129,16 +127,24 @@ for line in "${commands[@]}"; do
     'aegis cluster replace '*) check_replacement "$line --yes" ;;
     'aegis restore --survivor '*)
         crash 1 2 3
-        lose_disk 1 2
+        for host in 1 2; do
+            mv "/disks/$host/seat-key.pem" .
+            lose_disk "$host"
+            give "$host" seat-key.pem
+        done
         start 1 2
         run "$line"
         start 3
         remove_old_data 3
         has_status prop_2 approved
+        proposal=$(aegis propose --quiet --open --title Window)
+        aegis vote "$proposal" for --agent alice --key alice.pem
+        verifies "$proposal"
         ;;
     'aegis restore '*' --host '*)
         crash 1 2 3
         ip link delete cable2
+        give 4 /disks/2/seat-key.pem
         run "$line"
         start 1 3 4
         AEGIS_ENDPOINT=${AEGIS_ENDPOINT/10.0.0.2/10.0.0.4}
@@ -155,6 +161,6 @@ for line in "${commands[@]}"; do
     *) run "$line" ;;
     esac
 done
-[ "$(wc -w <"$page")" -le 1000 ] || fail 'the page has more than 1,000 words'
-! plain_part | grep -iE 'committee|seat|witness|validator' || fail 'the page is not about the plain case'
+[ "$(wc -w <"$page")" -le 900 ] || fail 'the page has more than 900 words'
+! grep -iE 'witness|validator' "$page" || fail 'the page is not about the plain case'
 echo "followed ${#commands[@]} commands"

@@ -6,3 +6,6 @@ blocks() {
         awk -v wanted="$number" '/^```$/ { inside = 0 } inside && count == wanted; /^```sh$/ { inside = 1; count++ }' "$1"
     done
 }
+
+# Changes the five lines of docs/http.md as that page says for one's own cluster.
+as_bob_with_token() { sed -E 's/demo-1/bob/; s/curl -s "?.API[^ ]*\/(ballot|results)[^ ]*/& -H "$ADMIN"/'; }

@@ -111,31 +111,46 @@ impl Drop for Cluster {
 }
 
 impl Cluster {
-    /// Creates the files of a cluster. No node is running yet.
+    /// Creates the files of three nodes with the default settings. No node is running yet.
+    pub fn with_defaults() -> Self {
+        Self::make(Path::new(bin()), TempDir::new().unwrap(), 3, &[])
+    }
+
+    /// Creates the files of a public cluster without a committee. No node is running yet.
     pub fn init(nodes: u8) -> Self {
         Self::init_in(TempDir::new().unwrap(), nodes)
     }
 
     /// Creates three voters and a witness, each with a committee seat.
     pub fn init_with_committee() -> Self {
-        Self::init_with_committee_by(Path::new(bin()))
+        Self::make(Path::new(bin()), TempDir::new().unwrap(), 4, &["--committee", "--public"])
     }
 
     /// Like [`Cluster::init_with_committee`], with the binary of another version.
     pub fn init_with_committee_by(binary: &Path) -> Self {
-        Self::make(binary, TempDir::new().unwrap(), 4, &["--committee"])
+        let cluster = Self::make(binary, TempDir::new().unwrap(), 4, &["--committee"]);
+        cluster.ids().into_iter().for_each(|id| cluster.set_open_reads(id, true));
+        cluster
+    }
+
+    /// Edits a node's configuration, also one of a version that does not write this key.
+    pub fn set_open_reads(&self, id: u64, is_open: bool) {
+        let config = self.node_dir(id).join("node.toml");
+        let text = read(&config);
+        let others = String::from_iter(text.split_inclusive('\n').filter(|line| !line.starts_with("open_reads")));
+        std::fs::write(config, others.replace("[api]\n", &format!("[api]\nopen_reads = {is_open}\n"))).unwrap();
     }
 
     /// Creates one node with a committee of one seat.
     pub fn init_with_one_seat() -> Self {
-        let words = ["--committee", "--nodes", "1"];
+        let words = ["--public", "--nodes", "1"];
         Self::make(Path::new(bin()), TempDir::new().unwrap(), 1, &words)
     }
 
     /// Like [`Cluster::init`], in this folder.
     pub fn init_in(dir: TempDir, nodes: u8) -> Self {
         let count = nodes.to_string();
-        Self::make(Path::new(bin()), dir, nodes, &["--nodes", &count])
+        Self::make(Path::new(bin()), dir, nodes, &["--no-committee", "--public", "--nodes", &count])
     }
 
     fn make(binary: &Path, dir: TempDir, nodes: u8, words: &[&str]) -> Self {

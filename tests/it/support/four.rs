@@ -46,7 +46,7 @@ impl Four {
         let dir = tempfile::tempdir().unwrap();
         let host = host();
         let data = dir.path().join("c");
-        let words = ["init", "--committee", "--host", &host, "--dir"];
+        let words = ["init", "--committee", "--public", "--host", &host, "--dir"];
         let text = aegis_ok(&[&words[..], &[data.to_str().unwrap()]].concat());
         assert!(text.contains("tolerates 1 dishonest member (n = 4, f = 1)"), "{text}");
         assert!(text.contains("node 4, a witness"), "{text}");

@@ -37,5 +37,5 @@ start_dev() {
     AEGIS_GENESIS=$(jq -r .genesis dev.json)
     AEGIS_REGISTRAR_KEY=$(jq -r .registrar_key dev.json)
     KEYS=$(dirname "$(jq -r '.agents[0].key' dev.json)")
-    export AEGIS_ENDPOINT AEGIS_TOKEN_FILE AEGIS_GENESIS AEGIS_REGISTRAR_KEY
+    export AEGIS_ENDPOINT AEGIS_TOKEN_FILE AEGIS_GENESIS AEGIS_REGISTRAR_KEY AEGIS_ACCEPT_FEWER_NODES=true
 }

@@ -57,6 +57,7 @@ pub(super) fn draft(
     comments.retain(|it| is_shown(it.at_ms));
     suggestions.retain(|it| is_shown(it.at_ms));
     let after = after.filter(|after| crdt.knows(after));
+    let expires_at_ms = draft.age().expires_at_ms(query::retention_days(archive, draft.owner())?);
     Ok(Draft {
         id: id.to_string(),
         space: space_name(archive, draft.owner().space().as_ref())?,
@@ -64,7 +65,7 @@ pub(super) fn draft(
         editors: agents(draft.editors()),
         created_at: time(draft.created_at_ms()),
         changed_at: time(crdt.changed_at_ms()),
-        expires_at: time(draft.expires_at_ms()),
+        expires_at: time(expires_at_ms.unwrap_or(aegis_answers::drafts::NEVER_MS)),
         version: crdt.version().to_string(),
         title: texts.title,
         text: texts.text,

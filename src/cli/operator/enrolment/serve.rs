@@ -74,6 +74,9 @@ struct JoinRuleArgs {
     /// Admit only people of this Microsoft Entra tenant, by its id
     #[arg(long = "allow-tenant", value_name = "ID", value_delimiter = ',', requires = "issuer")]
     tenants: Vec<String>,
+    /// Admit everybody who can log in, with a vote for each account
+    #[arg(long, requires = "issuer", conflicts_with_all = ["domains", "emails", "groups", "tenants"])]
+    allow_anyone: bool,
 }
 
 impl From<JoinRuleArgs> for JoinRules {
@@ -156,13 +159,11 @@ impl EnrolmentServeArgs {
             return Ok(None);
         };
         let rules = JoinRules::from(self.admission.clone());
-        if rules.is_open_to_the_world(issuer) {
-            return Err(Failure::say(
-                Exit::Usage,
-                format_args!("anybody can create accounts at {issuer}, and would get a vote for each"),
-            )
-            .advise(
-                "say who may join with --allow-domain example.org, --allow-email, --allow-group or --allow-tenant",
+        if rules.is_open() && !self.admission.allow_anyone {
+            let doubt = format_args!("anybody who can create accounts at {issuer} would get a vote for each");
+            return Err(Failure::say(Exit::Usage, doubt).advise(
+                "say who may join with --allow-domain example.org, --allow-email, --allow-group or --allow-tenant; or \
+                 accept that with --allow-anyone",
             ));
         }
         let secret = self.client_secret.as_deref().map(secret::read).transpose().map_err(Failure::failed)?;
@@ -185,12 +186,6 @@ impl EnrolmentServeArgs {
                     failure
                 });
             }
-        }
-        if rules.is_open() {
-            context.console.note(format_args!(
-                "everybody with an account at {issuer} can join; to limit that, use --allow-domain, --allow-email, \
-                 --allow-group or --allow-tenant"
-            ));
         }
         Ok(Some(Logins::new(provider, rules)))
     }

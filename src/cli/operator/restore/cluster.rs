@@ -162,17 +162,6 @@ impl ClusterRestore<'_> {
 
     fn take_settings(&self, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
         let backup = &self.sources.backup;
-        // A bare snapshot, which early releases saved without settings, gets only a warning.
-        let may_start_open =
-            self.args.own.through.is_some() && !nodes.is_empty() && self.sources.old.settings.deciding().is_empty();
-        if may_start_open && backup.summary.backup.is_some() {
-            let what = format_args!(
-                "{} has no settings, so everybody could read the new nodes; nothing was changed",
-                backup.name
-            );
-            return Err(Failure::say(Exit::Usage, what)
-                .advise("name an old node.toml with --settings-from; or leave out --through, and edit the new ones"));
-        }
         let unknown_because = match backup.summary.backup {
             Some(_) => format!("{} has none", backup.name),
             None => format!(

@@ -20,8 +20,6 @@ const SHRINK_FACTOR_MAX: u64 = 200;
 /// The first bytes of a snapshot have no such repetitions, so they shrink much less.
 const START_BYTES: u64 = 4 << 10;
 const START_SHRINK_FACTOR_MAX: u64 = 4;
-/// A backup of drafts contains two digests.
-const DRAFTS_BYTES_MIN: u64 = 64;
 /// Encodings such as Base64 have lines of at least this length, and words are shorter.
 const ENCODED_LINE_BYTES_MIN: usize = 40;
 /// Hexadecimal is the encoding with the fewest different characters.
@@ -33,8 +31,6 @@ enum OutputFault {
     TooShort { input: u64, output: u64 },
     #[error("wrote {output} bytes of text, which is a message and not a snapshot")]
     Message { output: u64 },
-    #[error("wrote {output} bytes, which is too short for the drafts")]
-    NoDrafts { output: u64 },
 }
 
 /// Checks the `file` that a program has written for a snapshot of `input` bytes.
@@ -49,15 +45,6 @@ pub(super) fn check(file: &Path, input: u64, program: &[String]) -> Result<(), F
         return Ok(snapshot_summary(file, &mut drop).map(drop)?);
     }
     judge(&sample, input, output).map_err(|fault| refusal(program, &fault))
-}
-
-/// Checks the `file` that a program has written for drafts.
-pub(super) fn check_drafts(file: &Path, program: &[String]) -> Result<(), Failure> {
-    let unreadable = Failure::context(format!("cannot read {}", file.display()));
-    match file.metadata().map_err(unreadable)?.len() {
-        output @ ..DRAFTS_BYTES_MIN => Err(refusal(program, &OutputFault::NoDrafts { output })),
-        _ => Ok(()),
-    }
 }
 
 fn refusal(program: &[String], fault: &OutputFault) -> Failure {

@@ -1,9 +1,9 @@
-//! Receives the parts of a backup, into one file or into a snapshot with further files beside it.
+//! Receives the parts of a backup, into one file.
 //!
 //! The drafts come first, so the snapshot has every proposal that they refer to. The lists come after the snapshot, so they name
 //! the draft of every proposal in it. A failure of another part never costs the snapshot.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use aegis_client::download::Download;
@@ -19,7 +19,6 @@ use super::source::SnapshotSource;
 use super::{lists, output};
 use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
-use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::terminal::failure::Failure;
 
 #[derive(Serialize)]
@@ -35,7 +34,6 @@ pub(super) enum SavedContent {
 
 pub(super) struct ReceivedBackup {
     pub(super) content: SavedContent,
-    pub(super) drafts_file: Option<PathBuf>,
     /// The results of the other parts than the snapshot.
     pub(super) parts: Vec<(BackupPart, Result<(), Failure>)>,
 }
@@ -50,7 +48,7 @@ pub(super) struct BackupReceiver<'a> {
 }
 
 impl BackupReceiver<'_> {
-    pub(super) async fn one_file(
+    pub(super) async fn receive(
         &self,
         context: &mut Context<'_>,
         download: Download,
@@ -73,42 +71,7 @@ impl BackupReceiver<'_> {
         }
         file.finish().await.map_err(unsaved)?;
         let content = self.keep(context, download, received, index)?;
-        Ok(ReceivedBackup { content, drafts_file: None, parts })
-    }
-
-    pub(super) async fn several_files(
-        &self,
-        context: &mut Context<'_>,
-        download: Download,
-    ) -> Result<ReceivedBackup, Failure> {
-        let drafts = self.receive_drafts(context).await.transpose();
-        let (stream, index) = self.source.request(context).await?;
-        let received = self.fill(context, &download, stream, "snapshot").await.map_err(unsaved)?;
-        let texts = self.texts(context).await;
-        let content = self.keep(context, download, received, index)?;
-        let drafts = drafts.map(|drafts| Ok(drafts?.keep(secret::FILE_MODE)?));
-        let drafts_file = matches!(drafts, Some(Ok(()))).then(|| drafts_file(self.file));
-        let texts = texts.map(|(part, text)| {
-            let write = |text: String| match part {
-                BackupPart::Settings => secret::replace(&settings_file(self.file), &text).map_err(Failure::failed),
-                _ => Ok(()),
-            };
-            (part, text.and_then(write))
-        });
-        let parts = drafts.map(|it| (BackupPart::Drafts, it)).into_iter().chain(texts).collect();
-        Ok(ReceivedBackup { content, drafts_file, parts })
-    }
-
-    async fn fill(
-        &self,
-        context: &mut Context<'_>,
-        download: &Download,
-        stream: AnswerStream,
-        label: &str,
-    ) -> Result<ReceivedStream, Failure> {
-        let mut file = FilteredFile::start(download, self.program, self.patience)?;
-        let received = filter::receive(stream, &mut file, context.console.byte_count(label)).await?;
-        file.finish().await.map(|()| received)
+        Ok(ReceivedBackup { content, parts })
     }
 
     /// Checks the file with the snapshot, and gives it its name.
@@ -140,19 +103,6 @@ impl BackupReceiver<'_> {
             return Ok(None);
         }
         Ok(Some(self.source.request_drafts().await?))
-    }
-
-    async fn receive_drafts(&self, context: &mut Context<'_>) -> Result<Option<Download>, Failure> {
-        let Some(stream) = self.request_drafts().await? else {
-            return Ok(None);
-        };
-        // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
-        let download = Download::begin_replacing(&drafts_file(self.file))?;
-        self.fill(context, &download, stream, "drafts").await?.digest?;
-        // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's output for
-        // the snapshot passes its check.
-        output::check_drafts(download.path(), self.program)?;
-        Ok(Some(download))
     }
 
     /// Returns the small parts, and updates the shared lists.

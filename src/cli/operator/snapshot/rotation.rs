@@ -51,10 +51,10 @@ impl BackupOrigin {
 }
 
 /// Returns the path for a new snapshot. If this second has one already, it waits for the next.
-pub(super) async fn next_file(folder: &Path, extension: &str) -> PathBuf {
+pub(super) async fn next_file(folder: &Path) -> PathBuf {
     loop {
         let now = jiff::Timestamp::now().strftime("%Y%m%dT%H%M%SZ");
-        let file = folder.join(format!("{PREFIX}{now}.{extension}"));
+        let file = folder.join(format!("{PREFIX}{now}.{ONE_FILE}"));
         if [SNAPSHOT, ONE_FILE].iter().all(|it| !file.with_extension(it).exists()) {
             return file;
         }

@@ -17,7 +17,6 @@ use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
 use crate::connection::context::Context;
-use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::unless_stopped;
@@ -25,21 +24,19 @@ use crate::terminal::stop::unless_stopped;
 #[derive(Debug, Args)]
 pub(crate) struct SaveArgs {
     /// The file to create, such as today.aegis; an existing one is never overwritten
-    ///
-    /// With another extension and without --one-file, the file has only the snapshot, and the other parts lie beside it.
     #[arg(required_unless_present = "into")]
     file: Option<PathBuf>,
     /// A folder to create it in, named after the current time
     #[arg(long, value_name = "DIR", conflicts_with = "file")]
     into: Option<PathBuf>,
-    /// Put the whole backup into one file, as the extension .aegis does
-    #[arg(long)]
+    /// Has no effect, since a backup is always one file
+    #[arg(long, hide = true)]
     one_file: bool,
     /// How many backups of this cluster to keep in that folder; older ones are removed
     #[arg(long, value_name = "N", requires = "into", default_value_t = 14,
           value_parser = clap::value_parser!(u16).range(1..))]
     keep: u16,
-    /// Create the file with drafts, comments and shared state, which ends with `.drafts`, even if the node has none
+    /// Ask the node for drafts, comments and shared state, even if it says that it has none
     #[arg(long, hide_short_help = true)]
     drafts: bool,
     /// A shell command that stores a file elsewhere, such as 'rclone rcat --size {bytes} s3:backups/{name}'
@@ -68,8 +65,8 @@ struct SavedSnapshot {
     #[serde(flatten)]
     content: SavedContent,
     stale: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    drafts_file: Option<PathBuf>,
+    /// The lists beside the backup, which all backups of the cluster share.
+    lists: Vec<PathBuf>,
     /// The names of the files that were uploaded.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     uploaded: Vec<String>,
@@ -78,7 +75,7 @@ struct SavedSnapshot {
 pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<(), Failure> {
     let file = match (&args.file, &args.into) {
         (Some(file), _) => file.clone(),
-        (None, Some(folder)) => rotation::next_file(folder, if args.one_file { ONE_FILE } else { SNAPSHOT }).await,
+        (None, Some(folder)) => rotation::next_file(folder).await,
         (None, None) => {
             let missing = "pass a file name, or a folder with --into";
             return Err(Failure::say(Exit::Usage, missing));
@@ -93,7 +90,6 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let allows_stale = std::mem::take(&mut context.global.stale);
     let client = context.client()?.with_stall_timeout(args.patience());
     let download = Download::begin(&file)?;
-    let is_one_file = args.one_file || file.extension().is_some_and(|it| it == ONE_FILE);
     let receiving = async {
         let client = client.without_outdated().await?.unwrap_or(client);
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
@@ -105,15 +101,10 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             patience: args.patience(),
             wants_drafts: args.drafts,
         };
-        let received = if is_one_file {
-            receiver.one_file(context, download).await?
-        } else {
-            receiver.several_files(context, download).await?
-        };
+        let received = receiver.receive(context, download).await?;
         Ok((source, received))
     };
-    let (source, ReceivedBackup { content, drafts_file, parts }) =
-        unless_stopped(receiving, "nothing was saved").await?;
+    let (source, ReceivedBackup { content, parts }) = unless_stopped(receiving, "nothing was saved").await?;
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -142,7 +133,9 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     for note in conclude(&source, args, &file, &origin).await? {
         context.console.note(note);
     }
-    let saved = SavedSnapshot { content, stale: origin.stale, drafts_file, uploaded };
+    let files = files::of_backup(&file, origin.cluster_id).map_err(Failure::context("cannot look for the lists"))?;
+    let lists = files.into_iter().filter(|it| it.is_shared).map(|it| it.path).collect();
+    let saved = SavedSnapshot { content, stale: origin.stale, lists, uploaded };
     show(context, &file, &origin, saved, &args.through)
 }
 
@@ -225,9 +218,10 @@ fn show(
         origin.incarnation,
         origin.bytes,
     ));
-    if let Some(drafts) = saved.drafts_file {
-        let line = format!("drafts       {}", drafts.display());
-        context.console.line(line);
+    for list in &saved.lists {
+        context
+            .console
+            .line(format_args!("list         {}  (keep the newest version beside all backups)", list.display()));
     }
     if !saved.uploaded.is_empty() {
         let line = format!("uploaded     {}", saved.uploaded.join(", "));

@@ -94,11 +94,7 @@ fn confirm_missing_bundles(console: &mut Console, coverage: &Coverage<'_>, added
         "the node gave no bundle for {missing}, so the export cannot recount them; unless they were erased, export again \
          from another node"
     );
-    go_on(console, &doubt)
-}
-
-fn go_on(console: &mut Console, doubt: &str) -> Result<(), Failure> {
-    if console.goes_on(doubt)? { Ok(()) } else { Err(Failure::say(Exit::Failed, "nothing was changed")) }
+    console.settle_doubt(doubt)
 }
 
 pub(super) async fn ballot_retention(
@@ -174,26 +170,27 @@ fn round_of(decision: &Decision) -> (ProposalNo, u32) {
     (*decision.proposal_id, decision.round)
 }
 
-/// Says how far the recorded export reaches, and which votes can still add to the space.
+/// Says which decisions the recorded export lacks, and which votes can still add to the space.
 async fn missing_copies(space: &Client, id: &SpaceId) -> Result<Vec<String>, Failure> {
     let decisions = space.read_all(&results::DECISIONS.target().largest_pages()).await?;
     let recorded = ballot_retention(space, Some(id)).await?.and_then(|rule| rule.export);
     let total = decisions.len();
-    let reach = match recorded {
+    let copied =
+        recorded.as_ref().map_or(0, |export| decisions.iter().filter(|it| it.ordinal <= export.last_closing).count());
+    let reach = (copied < total).then(|| match recorded {
         None => format!("no export of the space is recorded, so its decisions ({total}) may have no copy"),
         Some(export) => format!(
-            "the export that was recorded on {} has the first {} of {total} decisions",
+            "the export that was recorded on {} has the first {copied} of {total} decisions",
             local(export.recorded_at.timestamp()),
-            decisions.iter().filter(|it| it.ordinal <= export.last_closing).count()
         ),
-    };
+    });
     let voting = ProposalQuery { status: Some("voting"), ..ProposalQuery::default() };
     let open = space.all_proposals(&voting).await?;
     let open = shown(open.iter().map(|it| it.proposal_id.to_string()));
     let open = open.map(|open| {
         format!("members can still vote on {open}; export again after the end of voting, and before the deletion")
     });
-    Ok([reach].into_iter().chain(open).collect())
+    Ok(reach.into_iter().chain(open).collect())
 }
 
 pub(super) async fn delete(
@@ -204,15 +201,17 @@ pub(super) async fn delete(
 ) -> Result<(), Failure> {
     if name.as_str() != DEFAULT_SPACE {
         let space = client.space_named(name).await?.value;
-        for gap in missing_copies(&client.in_space(name), &space.id).await? {
-            context.console.warn(gap);
-        }
+        let gaps = missing_copies(&client.in_space(name), &space.id).await?;
         let members = space.members;
         let doubt = format!(
             "this closes the space {name} now, and in seven days deletes its proposals, its ballots and its members ({members}); \
              `aegis space export` saves them"
         );
-        go_on(&mut context.console, &doubt)?;
+        if !gaps.is_empty() {
+            context.console.settle_doubt(format_args!("{}\n{doubt}", gaps.join("\n")))?;
+        } else if !context.console.goes_on(&doubt)? {
+            return Err(Failure::not_confirmed("--yes"));
+        }
     }
     let token_file = context.global.token_file.as_deref();
     let answer = by.keys(token_file).act(client, DeleteSpace { space: name.clone() }.into()).await?;

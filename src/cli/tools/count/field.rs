@@ -29,6 +29,10 @@ pub(super) struct CandidateField {
 }
 
 impl FieldArgs {
+    pub(super) const fn has_lot(&self) -> bool {
+        !self.lot.is_empty()
+    }
+
     /// Removes the withdrawn candidates from the election, and puts the others into the order that breaks ties.
     pub(super) fn apply(&self, election: &mut Election) -> Result<CandidateField, Failure> {
         let unknown = |flag| move |error| Failure::say(Exit::Usage, format_args!("{flag} {error}"));

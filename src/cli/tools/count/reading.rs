@@ -7,11 +7,11 @@ use clap::{Args, ValueEnum};
 
 use super::CountRuleArgs;
 use crate::connection::context::Context;
-use crate::terminal::console::plain;
-use crate::terminal::failure::Failure;
+use crate::terminal::console::{Console, plain};
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::shell::quoted;
 
-pub(super) const OTHER_READING: &str = "`aegis election count --help` lists the options that say how to read a table";
+const OTHER_READING: &str = "`aegis election count --help` lists the options that say how to read a table";
 
 #[derive(Debug, Args)]
 pub(crate) struct ElectionFileArgs {
@@ -166,6 +166,25 @@ impl ElectionFileArgs {
         let winners = |election: &Election| rules.winners(prepared(election.clone()));
         aegis_elections::read(file, &options, &winners).map(prepared).map_err(refusal)
     }
+}
+
+/// A table does not say what it means, so a person or an option has to confirm how it was read.
+pub(crate) fn confirm_reading(console: &mut Console, election: &mut Election) -> Result<(), Failure> {
+    if election.reading.table.is_none() {
+        return Ok(());
+    }
+    if console.is_interactive() {
+        if !console.confirm_despite_yes("Is this what the file means?")? {
+            return Err(Failure::say(Exit::Failed, "not confirmed; nothing was counted").advise(OTHER_READING));
+        }
+        election.reading.is_confirmed = true;
+    } else if !election.reading.is_confirmed {
+        console.settle_doubt(
+            "this reading may not be what the file means; confirm it with --expect-ballots and --expect-candidates, and \
+             with --cells if the table has numbers",
+        )?;
+    }
+    Ok(())
 }
 
 /// Adds this command line once for each reading that can be counted.

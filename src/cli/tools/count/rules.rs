@@ -31,7 +31,7 @@ pub(crate) struct CountRuleArgs {
     /// Do not raise the shares, whatever rule the file names
     #[arg(long, conflicts_with = "complete", hide_short_help = true)]
     no_complete: bool,
-    /// What a tie for the last seat means; by default the candidate's id decides
+    /// What a tie for the last seat means; by default it decides nothing
     #[arg(long, value_enum, value_name = "RULE")]
     tie: Option<TieArg>,
     /// Elect only candidates with more than half of the valid votes, with `plurality` or `approval`
@@ -183,7 +183,12 @@ impl CountRuleArgs {
             seats: seats(election, self.seats)?,
             choose: self.choose,
             complete: self.complete || (is_stated && !self.no_complete),
-            tie: self.tie.map_or(TieRule::ById, Into::into),
+            tie: match self.tie {
+                Some(tie) => tie.into(),
+                // A lot puts the ids into its order.
+                None if budget.is_some() || self.field.has_lot() => TieRule::ById,
+                None => TieRule::Undecided,
+            },
             ..CountingSettings::default()
         })
     }

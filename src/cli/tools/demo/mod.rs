@@ -144,6 +144,9 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
             )
             .advise("start over with `make clean-data`, or choose another --data"));
         }
+        for id in folder.node_ids()? {
+            keep_public(&folder.node_config(id))?;
+        }
         return Ok(folder);
     }
     let plan = (1..=NODES)
@@ -152,7 +155,7 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
             Some(NodePlan {
                 job: NodeJob::of_founder(id, VOTERS),
                 seating: NodeSeating::One,
-                ..NodePlan::new(id, &args.host.to_string(), ports)
+                ..NodePlan::new(id, &args.host.to_string(), ports).public()
             })
         })
         .collect::<Option<Vec<_>>>()
@@ -165,6 +168,15 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
     let (folder, cluster_id) = ClusterFolder::create(&args.data, "demo", 1, &plan)?;
     context.console.note(format_args!("created cluster {cluster_id} in {}", args.data.display()));
     Ok(folder)
+}
+
+/// A configuration without `open_reads` is from a version in which that meant true.
+fn keep_public(config: &Path) -> Result<(), Failure> {
+    let text = aegis_files::text::read(config).map_err(Failure::context(config.display()))?;
+    if text.contains("open_reads") {
+        return Ok(());
+    }
+    secret::replace_public(config, text.replace("[api]\n", "[api]\nopen_reads = true\n")).map_err(Failure::failed)
 }
 
 /// Reads a node's addresses from its configuration.

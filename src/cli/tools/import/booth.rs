@@ -103,9 +103,10 @@ impl<'b> Booth<'b> {
             // All ballots are needed for a quorum, so an interrupted import decides nothing.
             "quorum": format!("{ranked}/{voters}"),
             "max_rounds": 1,
+            "metadata": {"aegis": {"tie": "undecided"}},
         });
         if self.seats > 1 {
-            document["metadata"] = json!({"aegis": {"seats": self.seats}});
+            document["metadata"]["aegis"]["seats"] = self.seats.into();
         }
         Ok(document)
     }

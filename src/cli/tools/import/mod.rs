@@ -88,10 +88,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
     let client = context.client()?;
     check_space(&client)?;
     let registrar = Registrar::new(&client, key).await?;
-    let (console, question) = (&mut context.console, format!("Cast these {voters} ballots?"));
-    let asks = election.reading.table.is_some() && console.is_interactive();
-    let agrees = if asks { console.confirm(&question)? } else { console.confirm_if_typed(&question)? };
-    if !agrees {
+    count::confirm_reading(&mut context.console, &mut election)?;
+    if election.reading.table.is_none()
+        && !context.console.confirm_if_typed(&format!("Cast these {voters} ballots?"))?
+    {
         return Err(Failure::not_confirmed("--yes"));
     }
     let mut booth = Booth::new(&client, &election, seats, registrar).await?;

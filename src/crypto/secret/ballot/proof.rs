@@ -4,7 +4,7 @@
 //! commitments as a [`ProofHint`], the next verifier checks all statements in one multiplication instead.
 
 use std::iter;
-use std::ops::{Range, RangeInclusive};
+use std::ops::RangeInclusive;
 
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::ristretto::RistrettoPoint;
@@ -19,6 +19,8 @@ use crate::secret::ciphertexts::{Ciphertext, Ciphertexts};
 use crate::secret::context::{BallotContext, ChoiceRule};
 use crate::secret::encoding::{Point, encode};
 
+const OF_BALLOT: &str = "a statement names options of its ballot";
+
 /// The encoded commitments of a proof, or nothing. It needs no trust, since a wrong hint is ignored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProofHint(Vec<u8>);
@@ -32,7 +34,8 @@ pub struct VerifiedBallot {
 
 /// The statement that the ciphertexts of some options add up to an encryption of `sum`.
 struct Statement {
-    options: Range<usize>,
+    /// Their positions. One can be there several times.
+    options: Vec<usize>,
     sum: u8,
     challenge: Scalar,
     response: Scalar,
@@ -91,10 +94,10 @@ impl Proof {
         let ciphertexts = iter::repeat_with(|| fields.ciphertext()).take(options).collect::<Result<_, _>>()?;
         let mut proof = Self { ciphertexts, challenge: fields.scalar()?, statements: Vec::new() };
         for option in 0..options {
-            proof.read_alternatives(&mut fields, option..option.saturating_add(1), 0..=1)?;
+            proof.read_alternatives(&mut fields, &[option], 0..=1)?;
         }
         if let Some(sums) = rule.sums() {
-            proof.read_alternatives(&mut fields, 0..options, sums)?;
+            proof.read_alternatives(&mut fields, &rule.summands(options), sums)?;
         }
         Ok(proof)
     }
@@ -104,14 +107,14 @@ impl Proof {
     fn read_alternatives(
         &mut self,
         fields: &mut Fields<'_>,
-        options: Range<usize>,
+        options: &[usize],
         sums: RangeInclusive<u8>,
     ) -> Result<(), BallotProofError> {
         let written = sums.clone().skip(1).map(|_| fields.scalar());
         let mut challenges = written.collect::<Result<Vec<_>, _>>()?;
         challenges.push(self.challenge - challenges.iter().sum::<Scalar>());
         for (sum, challenge) in sums.zip(challenges) {
-            self.statements.push(Statement { options: options.clone(), sum, challenge, response: fields.scalar()? });
+            self.statements.push(Statement { options: options.to_vec(), sum, challenge, response: fields.scalar()? });
         }
         Ok(())
     }
@@ -119,7 +122,7 @@ impl Proof {
     /// Returns the encoded commitments for which the responses prove the statements.
     fn commitments(&self, key: &RistrettoPoint) -> Vec<u8> {
         encode(self.statements.iter().flat_map(|statement| {
-            let options = statement.of(self.ciphertexts.iter());
+            let options = statement.options.iter().map(|at| self.ciphertexts.get(*at).expect(OF_BALLOT));
             let pad: RistrettoPoint = options.clone().map(|it| it.pad.0).sum();
             let data: RistrettoPoint = options.map(|it| it.data.0).sum();
             let data = (0..statement.sum).fold(data, |data, _| data - G);
@@ -148,7 +151,8 @@ impl Proof {
             of_base -= first * statement.response;
             of_key -= second * statement.response;
             of_base -= of_these[1] * Scalar::from(statement.sum);
-            for [of_pad, of_data] in statement.of(of_ciphertexts.iter_mut()) {
+            for at in &statement.options {
+                let [of_pad, of_data] = of_ciphertexts.get_mut(*at).expect(OF_BALLOT);
                 *of_pad += of_these[0];
                 *of_data += of_these[1];
             }
@@ -158,13 +162,6 @@ impl Proof {
         let points = ciphertexts.chain(hinted).map(|point| point.0);
         let points: Vec<_> = [G, *key].into_iter().chain(points).collect();
         RistrettoPoint::vartime_multiscalar_mul(scalars, points).is_identity()
-    }
-}
-
-impl Statement {
-    /// Selects the items that belong to the statement's options.
-    fn of<I: Iterator>(&self, items: I) -> iter::Skip<iter::Take<I>> {
-        items.take(self.options.end).skip(self.options.start)
     }
 }
 

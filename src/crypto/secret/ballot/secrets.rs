@@ -106,9 +106,11 @@ impl SumSecrets {
         let Some(sums) = rule.sums() else {
             return Ok(None);
         };
+        let summands = rule.summands(options.len());
+        let summands = summands.iter().filter_map(|at| options.get(*at));
         let mut secrets = Self {
-            chosen: options.iter().map(|option| u8::from(option.chosen)).sum(),
-            blinding: options.iter().map(|option| option.blinding).sum(),
+            chosen: summands.clone().map(|option| u8::from(option.chosen)).sum(),
+            blinding: summands.map(|option| option.blinding).sum(),
             statements: Vec::with_capacity(sums.len()),
         };
         for sum in sums {

@@ -54,7 +54,9 @@ pub(super) fn encrypt_altered(
         secrets.push((chosen, r, w, c, z));
     }
     let mut commitments = commitments.concat();
-    let sum: Scalar = secrets.iter().map(|secret| secret.1).sum();
+    // The last ciphertext counts this many times more in the sum.
+    let more = if let ChoiceRule::SomeOrNone(limit) = rule { limit - 1 } else { 0 };
+    let sum = secrets.iter().map(|secret| secret.1).sum::<Scalar>() + Scalar::from(more) * secrets.last().unwrap().1;
     let (rule_bytes, mut of_sums) = match rule {
         ChoiceRule::Any => {
             // The published vectors skip a scalar here.
@@ -66,14 +68,20 @@ pub(super) fn encrypt_altered(
             let of_sums = (0..=limit).map(|number| (number, random(), random()));
             (vec![2, limit], of_sums.collect())
         }
+        ChoiceRule::SomeOrNone(limit) => (vec![3, limit], (1..=limit).map(|it| (it, random(), random())).collect()),
     };
     // A voter whose sum is not allowed claims the nearest one.
     let claimed = match rule {
         ChoiceRule::AtMost(limit) => numbers.iter().sum::<i8>().max(0).unsigned_abs().min(limit),
+        ChoiceRule::SomeOrNone(limit) => {
+            let sum = numbers.iter().sum::<i8>() + more.cast_signed() * numbers.last().unwrap();
+            sum.max(1).unsigned_abs().min(limit)
+        }
         _ => 1,
     };
-    let pads: RistrettoPoint = ciphertexts.iter().step_by(2).sum();
-    let data: RistrettoPoint = ciphertexts.iter().skip(1).step_by(2).sum();
+    let last = ciphertexts.last_chunk::<2>().unwrap().map(|point| Scalar::from(more) * point);
+    let pads = ciphertexts.iter().step_by(2).sum::<RistrettoPoint>() + last[0];
+    let data = ciphertexts.iter().skip(1).step_by(2).sum::<RistrettoPoint>() + last[1];
     for (number, c, z) in &of_sums {
         commitments.extend(if *number == claimed {
             [z * G, z * key]
@@ -189,6 +197,28 @@ fn a_ballot_proves_its_limit_of_choices() {
         let ballot = encrypt_numbers(&context, rule, &numbers, &mut random);
         let refused = Err(BallotProofError::Proof);
         assert_eq!(verify(&ballot, &context, rule, 4), refused, "{numbers:?}");
+    }
+}
+
+#[test]
+fn a_ballot_proves_that_it_either_chooses_options_or_abstains() {
+    let context = context(key(), "mallory");
+    for limit in 1..=3 {
+        let rule = ChoiceRule::SomeOrNone(limit);
+        for bits in 0..16_u8 {
+            let choices = [0, 1, 2, 3].map(|option| bits >> option & 1 == 1);
+            let (chosen, abstains) = ((bits & 7).count_ones(), choices[3]);
+            let is_allowed = if abstains { chosen == 0 } else { (1..=limit.into()).contains(&chosen) };
+            let forced = encrypt_numbers(&context, rule, &choices.map(i8::from), &mut Pseudorandom(0));
+            let verified = EncryptedBallot::verify_with_hint(&forced, &context, rule, 4, &ProofHint::default());
+            assert_eq!(verified.is_ok(), is_allowed, "{choices:?} of {limit}");
+            let honest = EncryptedBallot::encrypt_with(&context, rule, &choices, &mut Pseudorandom(0));
+            assert_eq!(
+                honest.ok().map(|it| it.as_bytes().to_vec()),
+                is_allowed.then_some(forced),
+                "{choices:?} of {limit}"
+            );
+        }
     }
 }
 

@@ -40,6 +40,9 @@ fn ballots(rule: ChoiceRule) -> impl Strategy<Value = Vec<Vec<bool>>> {
         ChoiceRule::AtMost(limit) => prop::sample::subsequence(vec![0, 1, 2], 0..=limit.into())
             .prop_map(|chosen| (0..3).map(|option| chosen.contains(&option)).collect())
             .boxed(),
+        ChoiceRule::SomeOrNone(limit) => prop::sample::subsequence(vec![0, 1], 0..=limit.into())
+            .prop_map(|chosen| vec![chosen.contains(&0), chosen.contains(&1), chosen.is_empty()])
+            .boxed(),
     };
     prop::collection::vec(ballot, 0..12)
 }

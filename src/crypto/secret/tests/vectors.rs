@@ -37,6 +37,7 @@ fn vectors() -> Value {
             "invalid_ballots": invalid_limited_ballots(record.key()),
             "seeded": seeded(record.key(), ChoiceRule::AtMost(2), &[true, false, true]),
         },
+        "with_abstention": with_abstention(record.key()),
     })
 }
 
@@ -75,6 +76,7 @@ fn described(context: &BallotContext<'_>, rule: ChoiceRule, ballot: &[u8]) -> Va
             ChoiceRule::ExactlyOne => json!("exactly_one"),
             ChoiceRule::Any => json!("any"),
             ChoiceRule::AtMost(limit) => json!({ "at_most": limit }),
+            ChoiceRule::SomeOrNone(limit) => json!({ "some_or_none": limit }),
         },
         "ballot": hex::encode(ballot),
     })
@@ -109,6 +111,28 @@ fn limited_ballots(key: JointKey) -> Vec<Value> {
         (ada, ChoiceRule::AtMost(2), &[true, true]),
     ];
     valid(&ballots, 100_000)
+}
+
+fn with_abstention(key: JointKey) -> Value {
+    let (ada, [one, two, three]) = (context(key, "ada"), [1, 2, 3].map(ChoiceRule::SomeOrNone));
+    let ballots: [(_, _, &[bool]); 4] = [
+        (ada, three, &[true, true, true, false]),
+        (ada, three, &[false, false, false, true]),
+        (ada, two, &[false, true, false, false]),
+        (ada, one, &[false, true]),
+    ];
+    let mut random = Pseudorandom(400_000);
+    let invalid_ballots = [
+        ("it neither chooses nor abstains", [0, 0, 0, 0]),
+        ("it chooses and abstains", [1, 0, 0, 1]),
+        ("it encrypts one choice too many", [1, 1, 1, 0]),
+    ]
+    .map(|(reason, numbers)| invalid(reason, &ada, two, 4, &encrypt_numbers(&ada, two, &numbers, &mut random)));
+    json!({
+        "ballots": valid(&ballots, 300_000),
+        "invalid_ballots": invalid_ballots,
+        "seeded": seeded(key, two, &[false, false, true]),
+    })
 }
 
 /// Describes valid ballots, with the random scalars that were used.

@@ -4,32 +4,6 @@ use aegis_language::{Text, t};
 use serde_json::{Map, Value};
 
 const GOOGLE: &str = "accounts.google.com";
-const MICROSOFT: &str = "login.microsoftonline.com";
-/// Tenant names in Microsoft's issuers that cover more than one organisation. The last one covers all personal
-/// accounts.
-const SHARED_TENANTS: [&str; 4] = ["common", "organizations", "consumers", "9188040d-6c67-4c5b-b112-36a304b66dad"];
-/// Hosts of providers where anybody can create an account.
-const PUBLIC_HOSTS: [&str; 19] = [
-    GOOGLE,
-    "access.line.me",
-    "account.apple.com",
-    "api.login.yahoo.com",
-    "appleid.apple.com",
-    "discord.com",
-    "facebook.com",
-    "gitlab.com",
-    "id.twitch.tv",
-    "kauth.kakao.com",
-    "limited.facebook.com",
-    "login.live.com",
-    "login.salesforce.com",
-    "login.yahoo.com",
-    "orcid.org",
-    "secure.login.gov",
-    "slack.com",
-    "www.facebook.com",
-    "www.linkedin.com",
-];
 
 /// Rules on who may join. Somebody must satisfy each kind of rule that is given.
 #[derive(Clone, Debug, Default)]
@@ -107,18 +81,9 @@ impl Claims {
 #[error("{0}")]
 pub(crate) struct NotAdmitted(pub(super) Text);
 
-/// The host of an issuer, and the first part of its path.
-fn parts(issuer: &str) -> (&str, &str) {
+fn host_of(issuer: &str) -> &str {
     let rest = issuer.split_once("://").map_or(issuer, |(_, rest)| rest);
-    let mut parts = rest.split('/');
-    (parts.next().unwrap_or_default(), parts.next().unwrap_or_default())
-}
-
-/// Whether anybody can create an account at the provider.
-fn is_public(issuer: &str) -> bool {
-    let issuer = issuer.to_ascii_lowercase();
-    let (host, tenant) = parts(&issuer);
-    PUBLIC_HOSTS.contains(&host) || (host == MICROSOFT && SHARED_TENANTS.contains(&tenant))
+    rest.split('/').next().unwrap_or_default()
 }
 
 fn contains(list: &[String], found: &str) -> bool {
@@ -130,11 +95,6 @@ impl JoinRules {
     pub fn is_open(&self) -> bool {
         let Self { domains, emails, groups, group_claim: _, tenants } = self;
         [domains, emails, groups, tenants].iter().all(|list| list.is_empty())
-    }
-
-    /// Whether anybody in the world could join, because no rule is set and the provider is public.
-    pub fn is_open_to_the_world(&self, issuer: &str) -> bool {
-        self.is_open() && is_public(issuer)
     }
 
     /// Whether a rule needs the person's email address, which a provider sends only on request.
@@ -169,7 +129,7 @@ impl JoinRules {
         }
         // Anybody can create a Google account with a company's email address, and keeps it after leaving the company.
         // Only the claim `hd` shows that a Google Workspace manages the account.
-        let domain = if parts(issuer).0 == GOOGLE {
+        let domain = if host_of(issuer) == GOOGLE {
             claims.of_token("hd")
         } else {
             email.and_then(|email| email.rsplit_once('@').map(|(_, domain)| domain))
@@ -207,30 +167,6 @@ mod tests {
 
     fn admission() -> JoinRules {
         JoinRules { group_claim: "groups".to_owned(), ..JoinRules::default() }
-    }
-
-    #[test]
-    fn a_public_provider_needs_an_admission_rule() {
-        let open = admission();
-        for issuer in [
-            "https://accounts.google.com",
-            "https://Accounts.Google.com/",
-            "https://login.microsoftonline.com/common/v2.0",
-            "https://login.microsoftonline.com/9188040d-6c67-4c5b-b112-36a304b66dad/v2.0",
-            "https://gitlab.com",
-        ] {
-            assert!(open.is_open_to_the_world(issuer), "{issuer}");
-            let narrow = JoinRules { domains: vec!["example.org".to_owned()], ..admission() };
-            assert!(!narrow.is_open_to_the_world(issuer), "{issuer}");
-        }
-        for issuer in [
-            "https://login.microsoftonline.com/72f988bf-86f1-41af-91ab-2d7cd011db47/v2.0",
-            "https://sso.example.org/realms/staff",
-            "https://example.eu.auth0.com/",
-            "https://gitlab.example.org",
-        ] {
-            assert!(!open.is_open_to_the_world(issuer), "{issuer}");
-        }
     }
 
     #[test]

@@ -1,9 +1,10 @@
 //! An OpenID Connect provider: its published metadata, and the requests to it.
 
+use std::error::Error;
 use std::time::Duration;
 
 use aegis_answers::plain;
-use aegis_client::others::{client_of_others, read_within, reason_of, with_causes};
+use aegis_client::others::{Unencrypted, check_credential_to, client_of_others, read_within, reason_of, with_causes};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use openidconnect::core::{CoreClient, CoreErrorResponseType, CoreJsonWebKeySet, CoreJwsSigningAlgorithm};
@@ -50,6 +51,8 @@ pub enum ProviderSetupError {
     Issuer(#[source] ParseError),
     #[error("--public-url")]
     PublicUrl(#[source] ParseError),
+    #[error("--issuer")]
+    Unencrypted(#[from] Unencrypted),
     #[error(transparent)]
     Http(#[from] reqwest::Error),
 }
@@ -61,6 +64,8 @@ pub(crate) enum HttpError {
     Http(#[from] reqwest::Error),
     #[error("the answer has more than {ANSWER_BYTES_MAX} bytes")]
     TooLong,
+    #[error(transparent)]
+    Unencrypted(#[from] Unencrypted),
     #[error(transparent)]
     Form(#[from] http::Error),
 }
@@ -159,6 +164,7 @@ impl Provider {
         public_url: &str,
     ) -> Result<Self, ProviderSetupError> {
         let url: Url = issuer.parse().map_err(ProviderSetupError::Issuer)?;
+        check_credential_to(&url)?;
         let redirect = RedirectUrl::new(format!("{public_url}/callback"));
         Ok(Self {
             issuer: issuer.to_owned(),
@@ -191,6 +197,8 @@ impl Provider {
         let away = |reason: String| ProviderError::Away { url: url.to_owned(), reason };
         let mut request = self.http.get(url).header("accept", "application/json");
         if let Some(token) = token {
+            let unfit = |error: &dyn Error| ProviderError::Unfit(format!("{url}: {error}"));
+            check_credential_to(&url.parse().map_err(|error| unfit(&error))?).map_err(|error| unfit(&error))?;
             request = request.bearer_auth(token.secret());
         }
         let response = request.send().await.map_err(|error| away(reason_of(&error)))?;
@@ -250,7 +258,9 @@ impl Provider {
 }
 
 async fn send(http: reqwest::Client, request: HttpRequest) -> Result<HttpResponse, HttpError> {
-    let mut response = http.execute(request.try_into()?).await?;
+    let request = reqwest::Request::try_from(request)?;
+    check_credential_to(request.url())?;
+    let mut response = http.execute(request).await?;
     let mut answer = http::Response::builder().status(response.status());
     if let Some(headers) = answer.headers_mut() {
         std::mem::swap(headers, response.headers_mut());

@@ -19,7 +19,9 @@ export async function signingClient(fetch = fetchWithPass) {
     return undefined;
   }
   const { agent, genesis, pair } = identity;
-  return new BaseClient(location.origin, agent, await Key.fromPair(pair), { genesis, timeoutS: 10, fetch });
+  // The genesis document lacks a committee that was appointed later. The node is believed then, as it is about this script.
+  const options = { genesis, timeoutS: 10, fetch, acceptUncertified: true };
+  return new BaseClient(location.origin, agent, await Key.fromPair(pair), options);
 }
 
 /**

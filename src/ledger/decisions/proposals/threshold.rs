@@ -4,25 +4,16 @@
 //! cannot change. So these checks do not correct the terms: they refuse the document. They run when a proposal is
 //! submitted and again when voting opens, since the policy may have changed in between.
 
-use serde_json::value::to_raw_value;
-
 use super::OpeningRules;
 use crate::documents::Document;
 use crate::memory::Ledger;
 use crate::refusals::{Reason, Refusal};
 use crate::rules::{FALLBACK_ROUND, Policy};
 use crate::tables::ElectorateRecord;
-use crate::types::{Category, Level, Method, PowerSource, Ratio};
+use crate::types::{Category, Level, Method, PowerSource};
 
 /// The last round in which `for` must reach the threshold.
-const THRESHOLD_ROUNDS_MAX: u32 = FALLBACK_ROUND - 1;
-
-/// The fields that a document lacks to keep its threshold in every round.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ThresholdNeeds {
-    pub threshold: Option<Ratio>,
-    pub max_rounds: Option<u32>,
-}
+pub(super) const THRESHOLD_ROUNDS_MAX: u32 = FALLBACK_ROUND - 1;
 
 impl Ledger {
     /// Fails if the author's settings lower the threshold of the document's category. `policy` is that category's.
@@ -82,7 +73,7 @@ impl OpeningRules {
     }
 
     /// Returns true if the vote has a round that a simple majority decides, and the policy has none.
-    const fn adds_majority_round_to(&self, policy: &Policy) -> bool {
+    pub(super) const fn adds_majority_round_to(&self, policy: &Policy) -> bool {
         self.max_rounds > THRESHOLD_ROUNDS_MAX && policy.max_rounds <= THRESHOLD_ROUNDS_MAX
     }
 }
@@ -118,46 +109,6 @@ impl Document {
             return Err(Refusal::violation("max_rounds", reason));
         }
         Ok(())
-    }
-
-    /// Returns true if the defaults of the author's method may be too weak for the category, or for the author's
-    /// threshold. [`Self::threshold_needs`] then says what the document lacks.
-    pub fn may_need_threshold(&self) -> bool {
-        (self.category > Category::Standard || self.threshold.is_some())
-            && self.method == Some(Method::ConfidenceWeighted)
-    }
-
-    /// Returns the threshold that a policy needs, and the number of rounds in which a threshold holds, unless the author has
-    /// chosen them.
-    pub fn threshold_needs(&self, policy: &Policy) -> ThresholdNeeds {
-        // The ledger refuses such a document, and says why.
-        let Ok(rules) = OpeningRules::of(policy, self, Level::LATEST) else {
-            return ThresholdNeeds::default();
-        };
-        let is_protected = self.category > Category::Standard;
-        let lacks_threshold = is_protected && self.threshold.is_none() && rules.threshold < policy.threshold;
-        // Above the category `standard`, fewer rounds must not leave more to an arbiter.
-        let keeps_own_threshold = self.threshold.is_some() && !(is_protected && policy.arbiter.is_some());
-        let has_majority_round = rules.max_rounds > THRESHOLD_ROUNDS_MAX;
-        let lacks_rounds = self.max_rounds.is_none()
-            && ((keeps_own_threshold && has_majority_round) || (is_protected && rules.adds_majority_round_to(policy)));
-        ThresholdNeeds {
-            threshold: lacks_threshold.then_some(policy.threshold),
-            max_rounds: lacks_rounds.then_some(THRESHOLD_ROUNDS_MAX),
-        }
-    }
-
-    /// Adds the [needs](Self::threshold_needs) to `text`, from which this document was read. The result is canonical if `text`
-    /// was.
-    pub fn with_threshold_of(&self, text: &str, policy: &Policy) -> String {
-        let (ThresholdNeeds { threshold, max_rounds }, mut text) = (self.threshold_needs(policy), text.to_owned());
-        if let Some(threshold) = threshold {
-            text = Self::with_field(&text, "consensus_threshold", &to_raw_value(&threshold).expect("a ratio is JSON"));
-        }
-        if let Some(rounds) = max_rounds {
-            text = Self::with_field(&text, "max_rounds", &to_raw_value(&rounds).expect("a number is JSON"));
-        }
-        text
     }
 }
 

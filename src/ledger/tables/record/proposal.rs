@@ -10,8 +10,8 @@ use crate::rules::Policy;
 use crate::tables::{ArchiveError, Effect, LastCall, MeetingTerms};
 use crate::types::{
     AgentId, AgentNo, Alternative, Category, Choice, CountingSettings, LaterCounting, LedgerTime, Level, LogIndex,
-    Majority, Method, OptionId, Ordinal, Outcome, PowerSource, Ppb, Principal, ProposalNo, ProposalType, Ratio, Status,
-    codec,
+    Majority, Method, OPPONENTS_TALLY_VERSION, OptionId, Ordinal, Outcome, PowerSource, Ppb, Principal, ProposalNo,
+    ProposalType, Ratio, SECRET_OPPONENTS_TALLY_VERSION, Status, codec,
 };
 
 /// The terms that were frozen when voting opened.
@@ -72,6 +72,30 @@ pub struct Safeguards {
 }
 
 impl FrozenTerms {
+    /// Returns the version of the counting rules with which such a vote opens at this level.
+    pub fn tally_version_at(&self, level: Level) -> u32 {
+        let is_secret = self.joint_key.is_some();
+        let is_secret_approval = is_secret && self.method == Method::Approval;
+        if !level.counts_all_opponents() || !(is_secret_approval || self.offers_no_refusal_in_meeting()) {
+            return level.tally_version_of(is_secret, &self.counting);
+        }
+        if is_secret { SECRET_OPPONENTS_TALLY_VERSION } else { OPPONENTS_TALLY_VERSION }
+    }
+
+    /// Whether a meeting votes on options without "none of these".
+    pub(crate) const fn offers_no_refusal_in_meeting(&self) -> bool {
+        self.counting.later.meeting.is_some() && !self.options.is_empty() && !self.counting.later.none_of_these
+    }
+
+    pub(crate) fn counts_all_opponents(&self) -> bool {
+        Level::of_tally(self.tally_version).counts_all_opponents()
+    }
+
+    /// Whether an encrypted ballot by `approval` has a ciphertext for an abstention.
+    pub(crate) fn proves_abstentions(&self) -> bool {
+        self.joint_key.is_some() && self.method == Method::Approval && self.counts_all_opponents()
+    }
+
     /// Whether a voter's ballots are ranked, so a second, different ballot is not evidence of equivocation.
     pub(crate) fn ranks_ballots(&self) -> bool {
         Level::of_tally(self.tally_version).ranks_ballots()

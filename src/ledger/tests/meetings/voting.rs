@@ -130,6 +130,39 @@ fn a_majority_of_those_present_counts_their_silence() {
 }
 
 #[test]
+fn members_of_a_meeting_can_always_say_no_to_options() {
+    let (mut room, mut seats, _) = with_secret_vote();
+    let mut submit = |options: &[&str], aegis: serde_json::Value| {
+        let changes = json!({"method": "plurality", "options": options, "metadata": {"aegis": aegis}});
+        room.submit(CHAIR, "Raise the fee", &changes).unwrap()
+    };
+    let open = submit(&["by-50", "by-100"], json!({}));
+    let absolute = submit(&["by-50", "by-100"], json!({"majority": "absolute"}));
+    let secret = submit(&["by-50", "by-100"], json!({"results": "secret"}));
+    let with_none = submit(&["by-100", "none"], json!({"none_of_these": true}));
+    room.begin(1..=7);
+    let one_of_seven = |others| ["by-100", others, others, others, others, others, others];
+    for (no, others, expected) in [
+        (open, "abstain", Outcome::Rejected),
+        (absolute, "abstain", Outcome::Rejected),
+        (open, "by-50", Outcome::Approved),
+        (with_none, "none", Outcome::Rejected),
+        // Those who could have said no have left the choice to the others.
+        (with_none, "abstain", Outcome::Approved),
+    ] {
+        assert_eq!(room.again().decide(no, &one_of_seven(others)), expected, "{no} {others}");
+    }
+    room.open(secret);
+    for (voter, answer) in (1..).zip(one_of_seven("abstain")) {
+        room.world.cast_secret(voter, secret, &[answer]).unwrap();
+    }
+    room.close(secret);
+    seats.work(&mut room.world);
+    room.world.recount_and_certify(secret);
+    assert_eq!(room.world.status(secret), Status::Rejected);
+}
+
+#[test]
 fn exactly_half_of_those_present_are_no_majority() {
     let (mut room, mut seats, _) = with_secret_vote();
     let [open, secret] = ["always", "secret"].map(|results| {

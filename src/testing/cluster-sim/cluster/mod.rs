@@ -79,7 +79,7 @@ fn scenario_seed() -> u64 {
 }
 
 impl Cluster {
-    /// Runs `aegis init` with these options, which must create this many nodes. No node is running yet.
+    /// Runs `aegis init --public` with these options, which must create this many nodes. No node is running yet.
     pub fn init(seed: u64, nodes: u64, options: &str) -> Self {
         let mut this = Self {
             slowness: None,
@@ -95,13 +95,13 @@ impl Cluster {
         };
         this.set("storage.ballast_mib", 0);
         let hosts: String = (1..=nodes).map(|id| format!(" --host 127.0.0.{id}")).collect();
-        this.cli_ok(&format!("init --dir c {options}{hosts}"));
+        this.cli_ok(&format!("init --dir c --public {options}{hosts}"));
         this
     }
 
     /// Creates the voting nodes of a scenario.
     pub fn of(nodes: u64) -> Self {
-        Self::init(scenario_seed(), nodes, &format!("--nodes {nodes}"))
+        Self::init(scenario_seed(), nodes, &format!("--nodes {nodes} --no-committee"))
     }
 
     /// Creates three voting nodes and a witness for a scenario, each with a seat.

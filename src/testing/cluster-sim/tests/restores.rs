@@ -84,10 +84,10 @@ fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
 }
 
 #[test]
-fn backups_in_one_file_and_in_several_are_rotated_together() {
+fn backups_are_one_file_with_and_without_the_option() {
     let cluster = &mut begun(Cluster::of(1));
     fs::create_dir(cluster.world.path("saved")).unwrap();
-    for option in ["", "--one-file", "--one-file", "--one-file"] {
+    for option in ["", "--one-file", ""] {
         cluster.cli_ok(&format!("snapshot save --into saved --keep 2 {option}"));
     }
     let files = fs::read_dir(cluster.world.path("saved")).unwrap();

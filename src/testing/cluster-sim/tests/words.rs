@@ -3,6 +3,7 @@
 use aegis_crypto::Digest;
 use aegis_ledger::{Command, Entry, Principal, RequestKey, TokenGrant};
 use aegis_node::cluster::admin::ADMIN_COMMAND;
+use aegis_offline::{BackupPart, read_part};
 use aegis_simulation::cluster::{Cluster, proposal};
 use aegis_simulation::lies::keyed;
 use aegis_simulation::pretender::{FORWARD, LogRecord, Pretender, V1, encode};
@@ -195,7 +196,8 @@ fn commands_reach_the_other_members_without_the_token() {
     }
     assert!(!before.is_empty());
     assert_eq!(served(cluster), before);
-    let saved: Value = serde_json::from_str(&cluster.read("all.settings.json")).unwrap();
+    let saved = read_part(&cluster.world.path("all.snapshot"), BackupPart::Settings).unwrap();
+    let saved: Value = serde_json::from_str(&saved).unwrap();
     assert_eq!(saved["nodes"].as_array().unwrap().len(), 4);
     for order in ["hold", "release"] {
         cluster.cli_ok(&format!("cluster level {order} --endpoint {}", Cluster::endpoint(WITNESS)));

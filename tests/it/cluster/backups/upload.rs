@@ -39,8 +39,8 @@ async fn every_file_of_a_backup_is_uploaded_under_its_name() {
         let mut names = uploaded.iter().map(|name| name.as_str().unwrap());
         names.position(|name| name.ends_with(suffix)).unwrap()
     };
-    for needed in [".ndjson", ".txt", ".drafts"] {
-        assert!(position(needed) < position(".snapshot"), "{uploaded:?}");
+    for needed in [".ndjson", ".txt"] {
+        assert!(position(needed) < position(".aegis"), "{uploaded:?}");
     }
 }
 

@@ -102,7 +102,7 @@ impl Driver {
             }
             Fault::LoseEverything => {
                 group.record.mark_backup();
-                site.operator.ok("snapshot save backup.snapshot --drafts").await;
+                site.operator.ok("snapshot save backup.aegis").await;
                 meanwhile().await;
                 site.cluster_mut().kill_all();
             }
@@ -164,7 +164,7 @@ pub async fn restore(site: &mut Site, group: &Group) {
     fs::rename(operator.path("c"), operator.path("lost")).unwrap();
     fs::create_dir(operator.path("c")).unwrap();
     fs::rename(operator.path("lost/operator"), operator.path("c/operator")).unwrap();
-    let mut restore = "restore backup.snapshot --drafts backup.drafts --operator c/operator".to_owned();
+    let mut restore = "restore backup.aegis --operator c/operator".to_owned();
     for (old, new) in site.cluster().ids().into_iter().zip(nodes) {
         let host = site.cluster().ip(new);
         restore += &format!(" --host {host} --seat-key lost/node-{old}/seat-key.pem");
@@ -172,9 +172,7 @@ pub async fn restore(site: &mut Site, group: &Group) {
     }
     let report = operator.json(&restore).await;
     fs::remove_dir_all(operator.path("lost")).unwrap();
-    for file in ["backup.snapshot", "backup.drafts"] {
-        fs::remove_file(operator.path(file)).unwrap();
-    }
+    fs::remove_file(operator.path("backup.aegis")).unwrap();
 
     site.start_nodes(&nodes).await;
     let repeated = report["repeated_votes"].as_array().unwrap();

@@ -29,7 +29,7 @@ struct DraftPage {
     preview: Description,
     owner: Person,
     editors: Vec<Person>,
-    expires_on: Date,
+    expires_on: Option<Date>,
     /// `None` during a hidden or secret vote.
     supporters: Option<Supporters>,
     supports: bool,
@@ -111,7 +111,7 @@ pub(super) async fn page(
         preview: Description::new("", &draft.text),
         owner: names.of(&draft.owner),
         editors: draft.editors.iter().map(|id| names.of(id)).collect(),
-        expires_on: TimeZone::UTC.to_datetime(draft.expires_at.timestamp()).date(),
+        expires_on: draft.expiry().map(|at| TimeZone::UTC.to_datetime(at).date()),
         supporters: Supporters::read(api, draft.supporters.as_deref()).await?,
         supports: draft.supporters.iter().flatten().any(is_reader),
         open_suggestions: list(open),

@@ -109,8 +109,8 @@ pub(super) async fn page(
     };
     let in_meeting = meeting.as_ref().map(|meeting| meeting.rules.rules().applied_to(policy.clone()));
     let policy = in_meeting.as_ref().unwrap_or(policy);
-    let (text, parsed) = if parsed.may_need_threshold() {
-        match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
+    let (text, parsed) = if parsed.may_lack_fields() {
+        match read_in_tier(parsed.completed(&text, policy), None) {
             Ok(read) => read,
             Err(refusal) => return Ok(Err(FieldError::of_refusal(&refusal))),
         }

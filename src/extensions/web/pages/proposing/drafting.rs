@@ -168,9 +168,7 @@ impl<'f> Drafter<'f> {
             _ => {
                 self.draft.counting.seats =
                     self.up_to_options("seats", |options| t!("propose-write-how-many-elected", options)).unwrap_or(1);
-                if self.fields.get("tie") == TieRule::Undecided.as_str() {
-                    self.draft.counting.tie = TieRule::Undecided;
-                }
+                self.draft.ties_by_id = self.fields.tie() == TieRule::ById.as_str();
             }
         }
     }

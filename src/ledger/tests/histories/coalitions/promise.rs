@@ -83,9 +83,7 @@ impl Group {
         let had_fair_time = record.closed.as_ref().unwrap().at.since_ms(frozen.opened_at) >= Self::fair_ms(record);
         let awaits_appeal =
             matches!(record.status, Status::Approved | Status::Appealed) && record.executed_at.is_none();
-        let is_election_in_meeting = frozen.meeting.is_some() && !frozen.options.is_empty();
-        !is_election_in_meeting
-            && (!is_chosen || record.signer_use.is_some())
+        (!is_chosen || record.signer_use.is_some())
             && (is_minority || record.effect.is_some())
             && !(self.sleeps_through(record) && had_fair_time && awaits_appeal)
     }

@@ -1,4 +1,4 @@
-//! Completes a proposal with the threshold and the number of rounds that its category needs.
+//! Completes a proposal with the fields that it needs.
 
 use aegis_ledger::{Document, Policy};
 
@@ -8,11 +8,11 @@ use crate::nodes::Client;
 /// Adds what the author has left out to a canonical document. An invalid document stays as it is, since the cluster
 /// says what is wrong with it.
 pub(super) async fn complete(client: &Client, text: String) -> Result<String, ClientError> {
-    let Some(document) = Document::read(&text).ok().filter(Document::may_need_threshold) else {
+    let Some(document) = Document::read(&text).ok().filter(Document::may_lack_fields) else {
         return Ok(text);
     };
     let policy = policy_of(client, &document).await?;
-    Ok(document.with_threshold_of(&text, &policy))
+    Ok(document.completed(&text, &policy))
 }
 
 /// Returns the policy that applies to a document: the choice of its space, or else that of the cluster.
