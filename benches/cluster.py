@@ -34,8 +34,9 @@ class Cluster:
 
     def __init__(self, folder: pathlib.Path, binary: str | pathlib.Path, port: int, words: Iterable[str],
                  env: dict[str, str] | None = None) -> None:
-        """Creates the cluster, unless the folder has it already. `env` has additional environment variables."""
-        self.binary, self.data, env = str(binary), folder / "data", {**os.environ, **(env or {})}
+        """Creates a public cluster, unless the folder has it already. `env` has additional environment variables."""
+        self.binary, self.data = str(binary), folder / "data"
+        env = {**os.environ, "AEGIS__API__OPEN_READS": "true", **(env or {})}
         if not self.data.exists():
             subprocess.run([self.binary, "init", "--dir", str(self.data), "--port", str(port), *words],
                            check=True, stdout=subprocess.DEVNULL, env=env)

@@ -78,7 +78,8 @@ def main() -> None:
     with tempfile.TemporaryDirectory(prefix="aegis-election-") as folder:
         path = pathlib.Path(folder) / "election.soc"
         write_election(path, args.ballots, args.options)
-        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, ["--committee"] if args.committee else [])
+        mode = "--committee" if args.committee else "--no-committee"
+        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, [mode])
         try:
             measure(cluster, path, args.seats)
         finally:

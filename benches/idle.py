@@ -23,7 +23,7 @@ from typing import NamedTuple
 from casting import PORT, aegis
 from cluster import Cluster, default_binary, state_of_things, table, temporary_cluster
 
-COMMITTEES: dict[str, list[str]] = {"no": [], "yes": ["--committee"]}
+COMMITTEES: dict[str, list[str]] = {"no": ["--no-committee"], "yes": ["--committee"]}
 VOTERS = 3
 PROPOSALS = 5
 # Threads without work end after ten seconds, and the allocator takes as long to return free memory.

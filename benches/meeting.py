@@ -162,7 +162,7 @@ def main() -> None:
     print(f"{state_of_things()}\n", flush=True)
     with (
         concurrent.futures.ThreadPoolExecutor(args.members) as pool,
-        temporary_cluster(args.binary, PORT, ["--nodes", "3"]) as cluster,
+        temporary_cluster(args.binary, PORT, ["--no-committee"]) as cluster,
     ):
         meeting = Meeting(cluster, args.members)
         cluster.rest()

@@ -108,7 +108,7 @@ fn measure(binary: &str) {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("c");
     let (setup, path) = (Setup { binary, dir: &dir }, dir.to_str().unwrap());
-    setup.aegis(&["init", "--nodes", "1", "--dir", path]);
+    setup.aegis(&["init", "--no-committee", "--public", "--nodes", "1", "--dir", path]);
     let node = setup.start();
     for _ in 0..PROPOSALS {
         setup.aegis(&["propose", "--quiet", "--title", "Benches"]);

@@ -9,14 +9,19 @@ import random
 import re
 import struct
 import subprocess
+import sys
 import time
 from collections.abc import Iterable
 from contextlib import ExitStack
 from dataclasses import dataclass
 from typing import Any, NamedTuple
-from urllib.request import urlopen
+from urllib.request import Request, urlopen
 
 from cluster import wait_for
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "clients/python"))
+from aegis_ledger.credentials import sign_pass  # noqa: E402
+from aegis_ledger.signing import Key, sha256  # noqa: E402
 
 BASE = "/api/v1/consensus"
 # With a delay, a node listens for other nodes so many ports above its address, behind a relay.
@@ -64,7 +69,7 @@ class Measurement(NamedTuple):
     refused_p99_ms: float
 
 
-def ask(url: str, body: bytes | None = None) -> Any:
+def ask(url: str | Request, body: bytes | None = None) -> Any:
     with urlopen(url, body, timeout=10) as answer:
         return json.load(answer)
 
@@ -72,6 +77,7 @@ def ask(url: str, body: bytes | None = None) -> Any:
 class System:
     name: str
     protocol: str
+    authorization = b""
 
     def __init__(self, setting: Setting, port: int, nodes: int) -> None:
         self.setting, self.folder = setting, setting.folder / str(port)
@@ -125,7 +131,8 @@ class System:
         commands = []
         for number, load in enumerate(loads):
             path = self.folder / f"load-{number}"
-            fields = (field for target, *rest in load.exchanges for field in (target.encode(), *rest))
+            fields = (field for target, *rest in load.exchanges
+                      for field in (target.encode(), *rest, self.authorization))
             path.write_bytes(b"".join(struct.pack(">I", len(field)) + field for field in fields))
             words = [self.leader().removeprefix("http://"), path, load.connections, seconds, load.per_second]
             commands.append([self.setting.generator, self.protocol, *map(str, words)])
@@ -185,23 +192,36 @@ class Etcd(System):
 class Aegis(System):
     protocol = "http"
 
-    def __init__(self, setting: Setting, port: int, binary: str, name: str) -> None:
+    def __init__(self, setting: Setting, port: int, binary: str, name: str, is_closed: bool = False) -> None:
         super().__init__(setting, port, 4 if setting.committee else 3)
         self.name, self.binary, self.data = name, binary, self.folder / "data"
         self.unsent: list[Exchange] = []
         self.voters = 0
-        committee = ["--committee", "--witnesses", "1"] * setting.committee
+        # Versions before 0.8 make no committee by default.
+        without = ["--no-committee"] * (b"--no-committee" in subprocess.check_output([binary, "init", "--help"]))
+        committee = ["--committee", "--witnesses", "1"] if setting.committee else without
         subprocess.check_output([binary, "init", "--dir", str(self.data), "--port", str(port), *committee])
         configs, listen = sorted(self.data.glob("node-*/node.toml")), 'listen = "127.0.0.1:%d"'
         for config, peer in zip(configs, self.peers):
             config.write_text(config.read_text().replace(listen % peer, listen % (peer + self.behind)))
-        self.start([binary, "serve", "--config", str(config)] for config in configs)
+        open_reads = f"AEGIS__API__OPEN_READS={str(not is_closed).lower()}"
+        self.start(["env", open_reads, binary, "serve", "--config", str(config)] for config in configs)
+        if is_closed:
+            self.authorization = b"Bearer " + self.read_pass().encode()
+
+    def read_pass(self) -> str:
+        key = self.folder / "reader.pem"
+        subprocess.check_output([self.binary, "keygen", key])
+        self.command("agent", "register", "reader", "--type", "human", "--weight", 0, "--key", key)
+        cluster = sha256((self.data / "genesis.json").read_text())
+        return sign_pass(Key.from_pem(key.read_text()), "aegis-read+jws", cluster, "reader")
 
     def is_ready(self) -> bool:
         return all(urlopen(f"{url}/readyz", timeout=3).status == 200 for url in self.urls)
 
     def status(self) -> Any:
-        return ask(f"{self.urls[0]}{BASE}/status")
+        token = (self.data / "operator/admin.token").read_text().strip()
+        return ask(Request(f"{self.urls[0]}{BASE}/status", headers={"Authorization": f"Bearer {token}"}))
 
     def leader(self) -> str:
         wait_for("a leader", lambda: self.status()["leader"])

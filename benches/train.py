@@ -43,7 +43,7 @@ def train(cluster: Cluster, has_committee: bool) -> None:
 
 def main() -> None:
     for has_committee in (False, True):
-        with temporary_cluster(sys.argv[1], PORT, ["--committee"] if has_committee else []) as cluster:
+        with temporary_cluster(sys.argv[1], PORT, ["--committee" if has_committee else "--no-committee"]) as cluster:
             train(cluster, has_committee)
 
 

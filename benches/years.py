@@ -118,7 +118,7 @@ def clock(days: int) -> dict[str, str]:
 
 def build(folder: pathlib.Path, binary: str, port: int, ballots: int) -> None:
     """Creates a cluster, and saves the credentials of the small space beside it."""
-    cluster = Cluster(folder, binary, port, ["--nodes", "1"], clock(-AGE_DAYS))
+    cluster = Cluster(folder, binary, port, ["--no-committee", "--nodes", "1"], clock(-AGE_DAYS))
     try:
         small = Space.create(cluster, "small", SMALL_MEMBERS, AGE_DAYS * 86_400)
         for _ in range(SMALL_DECISIONS):
@@ -129,7 +129,7 @@ def build(folder: pathlib.Path, binary: str, port: int, ballots: int) -> None:
                 space.decide()
     finally:
         cluster.stop()
-    cluster = Cluster(folder, binary, port, [], {})
+    cluster = Cluster(folder, binary, port, ["--no-committee"], {})
     cluster.rest()
     cluster.stop()
     keys = {agent: key.to_pem() for agent, key in small.keys.items()}
@@ -184,7 +184,7 @@ def of_deletions(original: pathlib.Path, binary: str, port: int) -> dict[str, fl
         @contextlib.contextmanager
         def started(days: int) -> Iterator[tuple[Cluster, Space]]:
             env = {**clock(days), "AEGIS__STORAGE__CLEANING_INTERVAL_S": "1"}
-            cluster = Cluster(folder, binary, port, [], env)
+            cluster = Cluster(folder, binary, port, ["--no-committee"], env)
             try:
                 yield cluster, Space.of_administrator(cluster)
             finally:
@@ -236,7 +236,7 @@ def main() -> None:
                 build(folder, args.binary, PORT + 10 * number, size)
         clusters, spaces, columns = [], [], []
         for number, folder in enumerate(folders):
-            clusters.append(Cluster(folder, args.binary, PORT + 10 * number, [], {}))
+            clusters.append(Cluster(folder, args.binary, PORT + 10 * number, ["--no-committee"], {}))
             stack.callback(clusters[-1].stop)
             columns.append(of_node(clusters[-1]))
             saved = json.loads((folder / "small.json").read_text())

@@ -6,7 +6,7 @@ use anyhow::{Result, bail, ensure};
 use bytes::{Buf as _, Bytes};
 use http_body_util::{BodyExt as _, Full};
 use hyper::client::conn::{http1, http2};
-use hyper::header::{AUTHORIZATION, CONTENT_TYPE, HOST, TE};
+use hyper::header::{AUTHORIZATION, CONTENT_TYPE, HOST, HeaderValue, TE};
 use hyper::{Method, Request, StatusCode, Uri};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use serde_json::Value;
@@ -17,6 +17,7 @@ pub(crate) struct PreparedExchange {
     body: Bytes,
     /// A part of the right answer.
     expected: Bytes,
+    authorization: Option<HeaderValue>,
 }
 
 pub(crate) enum LoadConnection {
@@ -28,11 +29,12 @@ pub(crate) enum LoadConnection {
 pub(crate) fn read(mut file: Bytes) -> Result<Vec<PreparedExchange>> {
     let mut all = Vec::new();
     while !file.is_empty() {
-        let [target, body, expected] = [(); 3].map(|()| {
+        let [target, body, expected, authorization] = [(); 4].map(|()| {
             let length = file.get_u32();
             file.split_to(length as usize)
         });
-        all.push(PreparedExchange { target: Uri::from_maybe_shared(target)?, body, expected });
+        let authorization = Some(HeaderValue::from_maybe_shared(authorization)?).filter(|it| !it.is_empty());
+        all.push(PreparedExchange { target: Uri::from_maybe_shared(target)?, body, expected, authorization });
     }
     Ok(all)
 }
@@ -70,12 +72,15 @@ impl LoadConnection {
 
     /// Returns false if the server is too busy, and fails for any other answer than the right one.
     pub(crate) async fn exchange(&mut self, exchange: &PreparedExchange) -> Result<bool> {
-        let PreparedExchange { target, body, expected } = exchange;
+        let PreparedExchange { target, body, expected, authorization } = exchange;
         let method = if body.is_empty() { Method::GET } else { Method::POST };
         let (request, content) = (Request::builder().method(method).uri(target), Full::new(body.clone()));
         let answer = match self {
             Self::Http(sender) => {
-                let request = request.header(HOST, "localhost").header(CONTENT_TYPE, "application/json");
+                let mut request = request.header(HOST, "localhost").header(CONTENT_TYPE, "application/json");
+                if let Some(authorization) = authorization {
+                    request = request.header(AUTHORIZATION, authorization);
+                }
                 sender.ready().await?;
                 sender.send_request(request.body(content)?).await?
             }
