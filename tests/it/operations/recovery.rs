@@ -187,7 +187,7 @@ async fn other_signals_do_not_stop_a_node() {
     let config = cluster.node_dir(1).join("node.toml");
     let mut text = fs::read_to_string(&config).unwrap();
     text.push_str("\n[log]\nfile = \"node.log\"\n");
-    fs::write(&config, text).unwrap();
+    fs::write(&config, &text).unwrap();
     let mut cluster = cluster;
     cluster.start_all();
     cluster.ready().await;
