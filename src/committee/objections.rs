@@ -138,9 +138,11 @@ impl ClosingObjections {
     }
 }
 
-/// The number of objections needed to contest a closing: f + 1, so at least one honest seat objects.
+/// The number of objections that contest a closing. One of f + 1 seats is honest, but each objection also relies on a clock.
+/// So one seat is not enough even if f is 0, unless it is alone.
 pub(crate) fn objections_needed(committee: &Committee) -> usize {
-    usize::from(committee.seats().faults_max()) + 1
+    let seats = committee.seats();
+    seats.one_honest().max(2).min(seats.count()).into()
 }
 
 #[cfg(test)]

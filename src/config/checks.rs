@@ -163,7 +163,7 @@ impl ApiConfig {
         for (key, rate) in [
             ("api.reads_per_minute", self.reads_per_minute),
             ("api.writes_per_minute", self.writes_per_minute),
-            ("api.refusals_per_minute", self.refusals_per_minute),
+            ("api.refusals_per_minute", Some(self.refusals_per_minute)),
         ] {
             if let Some(rate) = rate {
                 checks.range(key, rate, 1..=u32::MAX);
@@ -216,6 +216,7 @@ impl RaftConfig {
             "`raft.heartbeat_ms`",
         );
         checks.range("raft.snapshot_every", self.snapshot_every, 1..=u64::MAX);
+        checks.range("raft.log_kept_mib", self.log_kept_mib, 8..=u32::MAX);
         checks.range("raft.snapshot_timeout_ms", self.snapshot_timeout_ms, 10_000..=60 * MINUTE_MS);
         for (key, value) in [
             ("raft.clock_tolerance_ms", self.clock_tolerance_ms),

@@ -59,6 +59,7 @@ fn scope(key: &str) -> Option<Scope> {
         | "raft.replication_timeout_ms"
         | "raft.snapshot_every"
         | "raft.log_kept"
+        | "raft.log_kept_mib"
         | "raft.snapshot_timeout_ms"
         | "raft.clock_tolerance_ms"
         | "raft.submit_deadline_ms"

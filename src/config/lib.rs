@@ -153,8 +153,8 @@ pub struct ApiConfig {
     pub reads_per_minute: Option<u32>,
     /// The most writes of one caller in a minute. Default: no limit.
     pub writes_per_minute: Option<u32>,
-    /// The most writes of one caller in a minute that the ledger refuses. Default: no limit.
-    pub refusals_per_minute: Option<u32>,
+    /// The most writes of one caller in a minute that the ledger refuses.
+    pub refusals_per_minute: u32,
 }
 
 impl Default for ApiConfig {
@@ -164,7 +164,6 @@ impl Default for ApiConfig {
             events_listen: loopback(8006),
             certificate: None,
             key: None,
-            // Configurations from before Aegis had TLS keep working.
             plain_http: false,
             origins: Vec::new(),
             public_url: None,
@@ -184,7 +183,7 @@ impl Default for ApiConfig {
             subscriber_timeout_ms: 10_000,
             reads_per_minute: None,
             writes_per_minute: None,
-            refusals_per_minute: None,
+            refusals_per_minute: 120,
         }
     }
 }
@@ -289,6 +288,8 @@ pub struct RaftConfig {
     pub snapshot_every: u64,
     /// The number of entries that a purge keeps.
     pub log_kept: u64,
+    /// The most that the kept entries take, in MiB.
+    pub log_kept_mib: u32,
     /// The timeout of each step of a snapshot's transfer.
     pub snapshot_timeout_ms: u64,
     /// A follower refuses entries if the leader's clock is ahead of its own by more than this.
@@ -314,6 +315,7 @@ impl Default for RaftConfig {
             replication_timeout_ms: 2_000,
             snapshot_every: 10_000,
             log_kept: 10_000,
+            log_kept_mib: 256,
             snapshot_timeout_ms: 60_000,
             clock_tolerance_ms: 5_000,
             submit_deadline_ms: 5_000,

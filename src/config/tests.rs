@@ -98,7 +98,7 @@ fn the_examples_show_the_defaults() {
             key: None,
             reads_per_minute: None,
             writes_per_minute: None,
-            refusals_per_minute: None,
+            refusals_per_minute: least.api.refusals_per_minute,
             ..example.api
         };
         assert_eq!(api, least.api);

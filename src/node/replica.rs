@@ -139,6 +139,7 @@ fn raft_settings(config: &RaftConfig) -> RaftSettings {
         replication_timeout: ms(config.replication_timeout_ms),
         snapshot_every: config.snapshot_every,
         log_kept: config.log_kept,
+        log_kept_bytes: u64::from(config.log_kept_mib) << 20,
         snapshot_timeout: ms(config.snapshot_timeout_ms),
         clock_tolerance: ms(config.clock_tolerance_ms),
         submit_deadline: ms(config.submit_deadline_ms),

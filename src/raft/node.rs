@@ -176,7 +176,7 @@ impl RaftNode {
         .await
         .map_err(StartError::Machine)?;
         let (machine_reader, unreadable) = (machine.reader(), machine.unreadable.clone());
-        let deadline = settings.submit_deadline;
+        let (volume, deadline) = (machine.volume.clone(), settings.submit_deadline);
         let (submitter, queue) = Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
         let acknowledgements = Arc::new(Acknowledgements::default());
         let stop = CancellationToken::new();
@@ -227,6 +227,8 @@ impl RaftNode {
             leader_access: leader_access.clone(),
             barriers: barriers.clone(),
             clock: Arc::clone(&clock),
+            offsets: Arc::clone(&offsets),
+            clock_tolerance: settings.clock_tolerance,
             confirmed,
             leaderless: publish_leaderless,
             applied: applied.clone(),
@@ -311,8 +313,14 @@ impl RaftNode {
             settings: settings.clone(),
         };
         tasks.spawn(chores.run(stop.clone()));
-        let purger =
-            LogPurger { core: core.clone(), snapshots: snapshots.clone(), retention, log_kept: settings.log_kept };
+        let purger = LogPurger {
+            core: core.clone(),
+            snapshots: snapshots.clone(),
+            retention,
+            volume,
+            log_kept: settings.log_kept,
+            log_kept_bytes: settings.log_kept_bytes,
+        };
         tasks.spawn(purger.run(stop.clone()));
         tasks.spawn(leave_at(unreadable.clone(), core.clone(), stop.clone()));
         let tasks = tokio::sync::Mutex::new(tasks);

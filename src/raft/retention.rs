@@ -1,5 +1,6 @@
 //! Purges old entries after each snapshot, unless other nodes must still be able to get them from the log.
 
+use std::collections::VecDeque;
 use std::future::{pending, ready};
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,6 +8,7 @@ use std::time::Duration;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use openraft::async_runtime::watch::WatchReceiver as _;
+use tokio::sync::watch;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
@@ -15,6 +17,24 @@ use crate::snapshot::{ENTRIES_HELD_MAX, Snapshots};
 
 /// The pause before a node looks again whether entries are still needed.
 const RETRY: Duration = Duration::from_secs(2);
+/// A log that has reached its limit in bytes loses the oldest of so many parts.
+const PARTS: u8 = 8;
+
+/// The size of the entries that this process has applied, up to an index.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct AppliedVolume {
+    index: u64,
+    bytes: u64,
+}
+
+impl AppliedVolume {
+    /// Returns true for each further MiB.
+    pub(crate) const fn add(&mut self, index: u64, bytes: u64) -> bool {
+        let before = self.bytes;
+        *self = Self { index, bytes: before + bytes };
+        self.bytes >> 20 > before >> 20
+    }
+}
 
 /// Decides which entries stay in the log for other nodes. [`RaftNode::purge_log`](crate::RaftNode::purge_log), a nearly
 /// full disk and the limit of a million entries come first.
@@ -37,7 +57,9 @@ pub(crate) struct LogPurger {
     pub(crate) core: Core,
     pub(crate) snapshots: Snapshots,
     pub(crate) retention: Arc<dyn LogRetention>,
+    pub(crate) volume: watch::Receiver<AppliedVolume>,
     pub(crate) log_kept: u64,
+    pub(crate) log_kept_bytes: u64,
 }
 
 impl LogPurger {
@@ -48,19 +70,34 @@ impl LogPurger {
 
     async fn purge_after_snapshots(&self) {
         let mut snapshots = self.core.watch_snapshot_progress();
+        let (mut volume, part_bytes) = (self.volume.clone(), self.log_kept_bytes / u64::from(PARTS));
+        let mut part_ends = VecDeque::<AppliedVolume>::new();
+        // The entries before this index exceed the limit in bytes.
+        let mut excess_end = 0;
         loop {
             let snapshot = snapshots.get();
             let in_snapshot = snapshot.map_or(0, |last| last.index.saturating_add(1));
-            let old_end = in_snapshot.saturating_sub(self.log_kept);
+            if excess_end > in_snapshot && self.core.trigger().snapshot().await.is_err() {
+                return;
+            }
+            let old_end = in_snapshot.saturating_sub(self.log_kept).max(excess_end.min(in_snapshot));
             let end = self.purgeable_end(old_end).await;
             if let Some(upto) = end.checked_sub(1)
                 && self.core.trigger().purge_log(upto).await.is_err()
             {
                 return;
             }
-            let retry = async { if end < old_end { sleep(RETRY).await } else { pending().await } };
+            let retry = async { if end < old_end.max(excess_end) { sleep(RETRY).await } else { pending().await } };
+            let next_part = part_ends.back().map_or(0, |it| it.bytes) + part_bytes;
+            let part_is_full = async { volume.wait_for(|it| it.bytes >= next_part).await.map(|it| *it) };
             tokio::select! {
                 () = retry => {}
+                Ok(part_end) = part_is_full => {
+                    part_ends.push_back(part_end);
+                    if part_ends.len() == usize::from(PARTS) {
+                        excess_end = part_ends.pop_front().map_or(excess_end, |it| it.index + 1);
+                    }
+                }
                 newer = snapshots.wait_until(|now| *now != snapshot) => if newer.is_err() { return },
             }
         }

@@ -24,6 +24,8 @@ pub struct RaftSettings {
     /// The number of entries that stay in the log although a snapshot contains them. A follower that lacks more entries
     /// gets a snapshot. Default: 10,000.
     pub log_kept: u64,
+    /// Fewer entries stay if they take more than this. Default: 256 MiB.
+    pub log_kept_bytes: u64,
     /// The timeout of each step of a snapshot transfer: sending a chunk, or installing the snapshot at the end.
     /// Default: 60 s.
     pub snapshot_timeout: Duration,
@@ -52,6 +54,7 @@ impl Default for RaftSettings {
             replication_timeout: Duration::from_secs(2),
             snapshot_every: 10_000,
             log_kept: 10_000,
+            log_kept_bytes: 256 << 20,
             snapshot_timeout: Duration::from_secs(60),
             clock_tolerance: Duration::from_secs(5),
             submit_deadline: Duration::from_secs(5),

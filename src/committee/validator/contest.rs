@@ -44,8 +44,8 @@ pub(super) fn omitted<'h>(
     Ok(None)
 }
 
-/// Returns true if another seat's reason can contest a closing. Only that seat knows its clock, but one of f + 1
-/// objecting seats is honest.
+/// Returns true if another seat's reason can contest a closing. Only that seat knows its clock, so others must
+/// object too.
 fn is_valid(
     reason: &ObjectionReason,
     view: &StoreView,
@@ -168,13 +168,14 @@ impl EpochSession {
         Ok(Some(Input::Request(Request { value, has_objection: false, ..request })))
     }
 
-    /// Returns true if a value contests a closing with enough valid objections.
+    /// Returns true if a value contests a closing with enough valid objections. If it is `locked`, a quorum has found them
+    /// to be enough.
     fn is_contest(
         &mut self,
         view: &StoreView,
         genesis: &Genesis,
         own: Statement,
-        value: &Value,
+        (value, locked): (&Value, bool),
         ballots: &mut BallotVerifier,
     ) -> Result<bool, ValidatorError> {
         let ordinal = own.ordinal;
@@ -182,7 +183,8 @@ impl EpochSession {
             return Ok(false);
         };
         let seats = reasons.iter().map(|one| one.seat);
-        if reasons.len() < objections::objections_needed(&self.committee) || !seats.is_sorted_by(|a, b| a < b) {
+        let needed = if locked { 1 } else { objections::objections_needed(&self.committee) };
+        if reasons.len() < needed || !seats.is_sorted_by(|a, b| a < b) {
             return Ok(false);
         }
         let digest = Digest::of(own.to_canonical());
@@ -292,7 +294,7 @@ impl ValidatorLoop {
             let attached = !value.attachment().is_empty();
             return Ok(verdict(!attached && (locked || !session.is_contested(ordinal))));
         };
-        if session.is_contest(&tables, genesis, own, value, &mut self.ballots)? {
+        if session.is_contest(&tables, genesis, own, (value, locked), &mut self.ballots)? {
             return Ok(verdict(true));
         }
         let primary = session.committee.seats().primary(view.0);

@@ -89,12 +89,12 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
         origins: api.origins.iter().map(header).collect(),
         public_url: api.public_url.clone().map(String::from),
         trusted_proxies: api.trusted_proxies.iter().map(|network| network.0).collect(),
-        // One caller may use at most seven eighths of Raft's queue, which leaves room for others.
+        // The rest of Raft's queue is for the node itself.
         writes_max: count(config.raft.proposals_max - config.raft.proposals_max.div_ceil(8)).max(1),
         rates: RateLimits {
             reads_per_minute: api.reads_per_minute.and_then(NonZeroU32::new),
             writes_per_minute: api.writes_per_minute.and_then(NonZeroU32::new),
-            refusals_per_minute: api.refusals_per_minute.and_then(NonZeroU32::new),
+            refusals_per_minute: NonZeroU32::new(api.refusals_per_minute),
         },
         reads_need_token: !api.open_reads,
         http: HttpLimits {

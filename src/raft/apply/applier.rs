@@ -19,6 +19,7 @@ use crate::log::disk::{AppliedState, read_applied};
 use crate::machine::{self, AppliedCommand, Committed, Machine, MachineError, Position};
 use crate::observer::Observer;
 use crate::record::{self, EntryRecordError};
+use crate::retention::AppliedVolume;
 use crate::snapshot::Snapshots;
 use crate::types::{LogId, RaftCommand, RaftEntry, Types};
 
@@ -42,6 +43,7 @@ pub(crate) struct Applier {
     applied: watch::Sender<Option<u64>>,
     /// The index of an entry that the machine cannot read. Nothing is applied from there on.
     pub(crate) unreadable: watch::Sender<Option<u64>>,
+    pub(crate) volume: watch::Sender<AppliedVolume>,
     urgent: UrgentCommits,
     observer: Arc<dyn Observer>,
 }
@@ -66,6 +68,7 @@ impl Applier {
             roster,
             applied,
             unreadable: watch::Sender::default(),
+            volume: watch::Sender::default(),
             urgent,
             observer,
         };
@@ -132,7 +135,7 @@ impl Applier {
         let mut pending = PendingChanges::default();
         let mut answers = Vec::with_capacity(waiting);
         let (mut membership_changed, mut compares) = (false, false);
-        let mut prepared = 0;
+        let (mut prepared, mut bytes) = (0, 0);
         while !compares && items.len() > 0 {
             if prepared == 0 {
                 prepared = self.prepare(items.as_slice());
@@ -140,6 +143,9 @@ impl Applier {
             prepared -= 1;
             let (entry, responder) = items.next().expect("an item is left");
             membership_changed |= matches!(entry.payload, EntryPayload::Membership(_));
+            if let EntryPayload::Normal(command) = &entry.payload {
+                bytes += machine_entry(entry.log_id, command).map_or(0, |it| it.payload.len() as u64);
+            }
             let at = entry.log_id;
             let applied = match self.apply_entry(&tables, &pending, entry) {
                 Err(MachineError::Unreadable) => {
@@ -163,6 +169,7 @@ impl Applier {
         }
 
         self.applied.send_replace(Some(applied.index));
+        self.volume.send_if_modified(|volume| volume.add(applied.index, bytes));
         for (responder, answer) in answers {
             responder.send(answer);
         }

@@ -25,6 +25,7 @@ use crate::log::commits::UrgentCommits;
 use crate::log::disk::read_applied;
 use crate::machine::{Committed, Machine};
 use crate::observer::Observer;
+use crate::retention::AppliedVolume;
 use crate::snapshot::{SnapshotBuilder, SnapshotData, Snapshots};
 use crate::types::{LogId, StoredMembership, Types};
 
@@ -49,6 +50,7 @@ pub(crate) struct StateMachine {
     worker: Worker,
     applier: Arc<Mutex<Applier>>,
     pub(crate) unreadable: watch::Receiver<Option<u64>>,
+    pub(crate) volume: watch::Receiver<AppliedVolume>,
     store: Store,
     snapshots: Snapshots,
 }
@@ -97,9 +99,9 @@ impl StateMachine {
     ) -> io::Result<(Self, watch::Receiver<Option<u64>>)> {
         let (applier, applied_watch) =
             Applier::new(machine, store.clone(), snapshots.clone(), roster, urgent, observer);
-        let unreadable = applier.unreadable.subscribe();
+        let (unreadable, volume) = (applier.unreadable.subscribe(), applier.volume.subscribe());
         let applier = Arc::new(Mutex::new(applier));
-        let this = Self { worker: Worker::start(Arc::clone(&applier))?, applier, unreadable, store, snapshots };
+        let this = Self { worker: Worker::start(Arc::clone(&applier))?, applier, unreadable, volume, store, snapshots };
         this.load().await?;
         Ok((this, applied_watch))
     }

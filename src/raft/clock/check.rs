@@ -151,6 +151,14 @@ impl ClockOffsets {
         }))
     }
 
+    /// Returns true if a time from this node's clock is ahead of most peers' clocks, and of at least two. One of them may lie.
+    pub(crate) fn is_outvoted(&self, at_ms: u64, tolerance: Duration) -> bool {
+        let peers = self.peers.lock();
+        let known = peers.values().filter(|clock| clock.at.elapsed() < OFFSET_LIFETIME);
+        let behind = known.clone().filter(|clock| !clock.accepts(at_ms, tolerance)).count();
+        behind >= 2 && 2 * behind > known.count()
+    }
+
     /// The median of the offsets of `peers` from this node's clock, in milliseconds. Returns `None` with fewer than two
     /// offsets, because a single offset does not show which of the two clocks is wrong.
     pub(crate) fn median(&self, peers: impl IntoIterator<Item = RawId>) -> Option<i64> {

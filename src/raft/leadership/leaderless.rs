@@ -16,6 +16,7 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use crate::clock::Clock;
+use crate::clock::check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
 use crate::log::backlog::Backlog;
 use crate::reads::ReadBarriers;
@@ -48,8 +49,11 @@ pub(crate) struct LeaderCheck {
     pub(crate) leader_access: LeaderAccess,
     pub(crate) barriers: ReadBarriers,
     pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) offsets: Arc<ClockOffsets>,
+    pub(crate) clock_tolerance: Duration,
     /// Publishes whether the last check has reached a leader.
     pub(crate) confirmed: watch::Sender<bool>,
+    /// Publishes nothing while this node's clock is ahead of most others.
     pub(crate) commit: watch::Sender<Option<ConfirmedCommit>>,
     /// Publishes the loss of the leader; `None` while there is one.
     pub(crate) leaderless: watch::Sender<Option<Leaderless>>,
@@ -76,7 +80,8 @@ impl LeaderCheck {
             if let Some(committed) = committed {
                 let applied = *self.applied.borrow();
                 self.backlog.send_modify(|backlog| backlog.report(committed, applied, Instant::now()));
-                self.commit.send_replace(Some(ConfirmedCommit { index: committed, at_ms }));
+                let is_timed = !self.offsets.is_outvoted(at_ms, self.clock_tolerance);
+                self.commit.send_replace(is_timed.then_some(ConfirmedCommit { index: committed, at_ms }));
                 (confirmed_at, confirmed_ms) = (Instant::now(), self.clock.now_ms());
                 self.publish(None);
                 sleep(CONFIRM_INTERVAL).await;

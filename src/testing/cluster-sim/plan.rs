@@ -103,12 +103,29 @@ impl Plan {
         }
         let has_other_work = !plan.lies.is_empty() || plan.rotated.is_some() || plan.replaced.is_some() || plan.founds;
         plan.sets_back = voters == 3 && plan.suspect <= voters && !has_other_work;
+        let is_calm = random.chance(120) && has_committee;
+        if witnesses == 1 && plan.lies.is_empty() && random.chance(400) {
+            plan = plan.without_witness();
+        }
         // Only calm runs test that every ballot counts.
-        if random.chance(120) && has_committee {
+        if is_calm {
             let (faults, lies) = (Vec::new(), Vec::new());
             return Self { faults, lies, rotated: None, replaced: None, sets_back: false, ..plan };
         }
         plan
+    }
+
+    /// Leaves three seats, as a plain `aegis init` makes them.
+    pub fn without_witness(self) -> Self {
+        let voter = |node: u64| node.min(self.voters);
+        Self {
+            witnesses: 0,
+            secret_votes: false,
+            suspect: voter(self.suspect),
+            rotated: self.rotated.map(voter),
+            replaced: self.replaced.map(voter),
+            ..self
+        }
     }
 
     /// Like [`Self::of`], for three voters and a witness beside the unscripted liar.

@@ -194,7 +194,7 @@ impl Run {
         recovery::require(&mut self.cluster, recovery::takes_writes);
         if std::mem::take(&mut self.plan.sets_back) {
             let began_ms = self.cluster.now_ms();
-            accidents::set_back(&mut self.cluster, self.plan.suspect, self.plan.has_committee);
+            accidents::set_back(&mut self.cluster, self.plan.suspect, self.plan.witnesses > 0);
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
         let node = self.any_node();

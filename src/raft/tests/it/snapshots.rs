@@ -17,6 +17,18 @@ async fn purged(cluster: &RaftCluster, number: u64, index: u64) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_few_large_entries_are_purged_too() {
+    let cluster = RaftCluster::founded(3, RaftSettings { log_kept_bytes: 8 << 20, ..test_settings() }).await;
+    let (leader, command) = (cluster.leader().await, "x".repeat(1 << 18));
+    let mut last = 0;
+    for _ in 0..64 {
+        last = cluster.submit(leader, &command).await.unwrap().position.index;
+    }
+    purged(&cluster, leader, last - 33).await;
+    assert!(cluster.status(leader).purged_index < Some(last - 16));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_new_node_is_sent_a_snapshot_under_load() {
     let mut cluster = RaftCluster::founded(3, frequent()).await;
     let load = CommandLoad::start_padded(&cluster, &[1, 2, 3], 16, 2_000);

@@ -109,6 +109,11 @@ impl Cluster {
         Self::init(scenario_seed(), 4, "--committee")
     }
 
+    /// Creates the cluster of a plain `aegis init`.
+    pub fn with_three_seats() -> Self {
+        Self::init(scenario_seed(), 3, "")
+    }
+
     /// Changes a key of the configuration, such as `raft.log_kept`, for all nodes that start from now on.
     pub fn set(&mut self, key: &str, value: impl Display) {
         let variable = format!("AEGIS__{}", key.replace('.', "__").to_uppercase());

@@ -9,7 +9,7 @@ use aegis_simulation::pretender::{LogRecord, Pretender};
 use serde_json::{Value, json};
 
 use crate::support::{
-    HOUR_MS, MINUTE_MS, WITNESS, assert_first_round_is_contested, begun, minutes, vote_of_an_hour, with_store,
+    HOUR_MS, MINUTE_MS, WITNESS, assert_first_round_is_contested, begun, minutes, seconds, vote_of_an_hour, with_store,
 };
 
 /// The ticks that end a vote whose deadline is at this time, and its grace period.
@@ -20,8 +20,7 @@ fn ticks_after(term: u64, deadline_ms: u64) -> [LogRecord; 2] {
 /// Lets node 1 move the time ahead on node 2, which has nobody to ask about the timestamps. Then starts node 3.
 fn end_early(cluster: &mut Cluster, ahead_ms: u64) {
     cluster.settled();
-    cluster.kill(3);
-    cluster.kill(WITNESS);
+    cluster.ids().into_iter().skip(2).for_each(|id| cluster.kill(id));
     let liar = Pretender::replace(cluster, 1);
     let [deadline, end] = ticks_after(liar.last.0 + 1, cluster.now_ms() + ahead_ms);
     let term = liar.last.0 + 2;
@@ -63,6 +62,52 @@ fn a_vote_that_was_ended_early_turns_nobody_away_and_is_repeated() {
     cluster.approve(2, &again);
     let statement = cluster.certified(2, "prop_1");
     assert_eq!((statement.outcome, statement.round), (Outcome::Approved, 2));
+}
+
+#[test]
+fn one_wrong_clock_among_three_seats_changes_no_result() {
+    // Node 1 has the primary's seat.
+    for (leader, wrong, offset_ms) in [(2, 1, 60_000), (1, 3, 60_000), (1, 3, -60_000)] {
+        let mut cluster = begun(Cluster::with_three_seats());
+        cluster.lead(leader);
+        cluster.set_clock(wrong, offset_ms);
+        cluster.run_for(seconds(5));
+        let terms = cluster.open(leader, "Roof", 20);
+        for voter in 1..AGENTS {
+            cluster.vote(leader, &terms, voter, "for").is(201);
+        }
+        cluster.run_for(seconds(5));
+        cluster.set_clock(wrong, 0);
+        let statement = cluster.certified(leader, &terms.proposal);
+        assert_eq!((statement.outcome, statement.round), (Outcome::Approved, 1));
+        assert!(!cluster.has_logged(wrong, "the leader's timestamps are behind"));
+    }
+}
+
+/// Node 3 cannot compare its clock with that of node 2, so it believes its own.
+#[test]
+fn one_objection_among_three_seats_contests_nothing() {
+    let mut cluster = begun(Cluster::with_three_seats());
+    cluster.kill(2);
+    cluster.run_for(seconds(11));
+    cluster.set_clock(3, 60_000);
+    cluster.run_for(seconds(3));
+    let terms = cluster.open(1, "Roof", 20);
+    for voter in 1..AGENTS {
+        cluster.vote(1, &terms, voter, "for").is(201);
+    }
+    cluster.logged(3, "the leader's timestamps are behind");
+    cluster.set_clock(3, 0);
+    assert_eq!(cluster.certified(1, &terms.proposal).outcome, Outcome::Approved);
+    assert!(cluster.has_logged(3, "objects to a closing that cuts a vote short"));
+}
+
+#[test]
+fn two_of_three_seats_contest_a_vote_that_was_ended_early() {
+    let mut cluster = Cluster::with_three_seats();
+    vote_of_an_hour(&mut cluster);
+    end_early(&mut cluster, HOUR_MS);
+    assert_first_round_is_contested(&mut cluster, "prop_1");
 }
 
 #[test]

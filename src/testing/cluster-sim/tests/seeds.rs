@@ -56,6 +56,13 @@ fn the_invariants_hold_for_some_seeds() {
 
 #[test]
 #[ignore = "`make test-rest` runs it"]
+fn the_invariants_hold_for_three_seats_and_a_wrong_clock() {
+    let plan = Plan { faults: vec![Fault::WrongClock, Fault::Kill], suspect: 2, has_lulls: true, ..calm_plan(3) };
+    assert!(trace(plan.without_witness(), 30).contains("WrongClock begins"));
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
 fn two_runs_really_test_every_invariant() {
     trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
     let rotated = trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);

@@ -86,7 +86,7 @@ pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> O
 fn of_set_back(examined: &Examination<'_>) -> Option<Finding> {
     let raising = |code| examined.nodes.iter().filter(|node| has_alarm(node, code)).count();
     let seats = examined.committee.and_then(|it| SeatCount::new(it.members.len()));
-    let lacks_seats = seats.is_some_and(|seats| raising(SEAT_SET_BACK) > usize::from(seats.faults_max()));
+    let lacks_seats = seats.is_some_and(|seats| raising(SEAT_SET_BACK) > usize::from(seats.count() - seats.quorum()));
     let all_answer = examined.status.members.iter().all(|it| !it.votes() || examined.reading(it).is_some());
     let lacks_leader = raising(LOG_SET_BACK) > 0 && all_answer && examined.status.leaderless_since.is_some();
     let newest = examined.nodes.iter().max_by_key(|node| node.last_index).filter(|_| lacks_seats || lacks_leader)?;
