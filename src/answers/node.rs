@@ -97,6 +97,9 @@ pub struct ClusterStatus {
     /// Whether the node stores drafts, comments or shared state, which snapshots do not contain. Absent if it does not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_drafts: bool,
+    /// Whether this node was restored, and the restored cluster has had no leader yet.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub restore_is_pending: bool,
 }
 
 impl ClusterStatus {

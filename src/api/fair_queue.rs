@@ -6,6 +6,7 @@ use std::sync::{Arc, MutexGuard};
 use aegis_http::Holder;
 use aegis_locks::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::time::Instant;
 
 /// Limits how many tasks run at the same time. Each caller can only have a few tasks in the queue, so that nobody has
 /// to wait for all tasks of another caller.
@@ -20,8 +21,15 @@ type Callers = BTreeMap<Holder, CallerTasks>;
 
 struct CallerTasks {
     caller_permits: Arc<Semaphore>,
-    /// The number of tasks of this caller, including those that wait to enter the queue.
-    tasks: usize,
+    backlog: Backlog,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Backlog {
+    /// The number of tasks of a caller, including those that wait to enter the queue.
+    pub(crate) tasks: usize,
+    /// The last time at which the caller had none.
+    pub(crate) since: Instant,
 }
 
 /// The right to run a task, until this value is dropped.
@@ -45,17 +53,28 @@ impl FairQueue {
 
     /// Waits for the caller's turn.
     pub async fn wait(&self, caller: Holder) -> Turn {
+        self.wait_as(caller, 1).await
+    }
+
+    pub(crate) fn backlog(&self, caller: &Holder) -> Option<Backlog> {
+        lock(&self.callers).get(caller).map(|it| it.backlog)
+    }
+
+    /// Like [`Self::wait`], for a task that counts as so many.
+    pub(crate) async fn wait_as(&self, caller: Holder, count: usize) -> Turn {
+        let count = u32::try_from(count.min(self.per_caller)).unwrap_or(u32::MAX);
         let caller_permits = {
             let mut callers = lock(&self.callers);
-            let entry = callers
-                .entry(caller.clone())
-                .or_insert_with(|| CallerTasks { caller_permits: Arc::new(Semaphore::new(self.per_caller)), tasks: 0 });
-            entry.tasks += 1;
+            let entry = callers.entry(caller.clone()).or_insert_with(|| CallerTasks {
+                caller_permits: Arc::new(Semaphore::new(self.per_caller)),
+                backlog: Backlog { tasks: 0, since: Instant::now() },
+            });
+            entry.backlog.tasks += 1;
             Arc::clone(&entry.caller_permits)
         };
         let queued_task = QueuedTask { callers: Arc::clone(&self.callers), caller };
-        let caller_permit = caller_permits.acquire_owned().await.expect("the semaphore is never closed");
-        let permit = Arc::clone(&self.permits).acquire_owned().await;
+        let caller_permit = caller_permits.acquire_many_owned(count).await.expect("the semaphore is never closed");
+        let permit = Arc::clone(&self.permits).acquire_many_owned(count).await;
         Turn {
             _permit: permit.expect("the semaphore is never closed"),
             _caller_permit: caller_permit,
@@ -68,8 +87,8 @@ impl Drop for QueuedTask {
     fn drop(&mut self) {
         let mut callers = lock(&self.callers);
         if let Some(caller) = callers.get_mut(&self.caller) {
-            caller.tasks -= 1;
-            if caller.tasks == 0 {
+            caller.backlog.tasks -= 1;
+            if caller.backlog.tasks == 0 {
                 callers.remove(&self.caller);
             }
         }

@@ -25,7 +25,7 @@ pub(crate) const NO_COMMITTEE: &str = "this cluster has no committee, so it does
     administrators can appoint one with `aegis committee found`";
 
 /// An error that is returned to a client.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Problem {
     code: ProblemCode,
     detail: Cow<'static, str>,
@@ -37,14 +37,14 @@ pub struct Problem {
 }
 
 /// Says whether a failed write may take effect, and with which idempotency key the client can repeat it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct WriteEffect {
     pub(crate) is_possible: bool,
     pub(crate) key: Option<String>,
 }
 
 /// A field that only problems with certain codes have.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 enum ProblemExtension {
     LastSeq(u64),
     LedgerTime(LedgerTime),

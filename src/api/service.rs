@@ -16,16 +16,17 @@ mod keys;
 pub(crate) mod levels;
 mod members;
 pub(crate) mod orders;
-mod overload;
 mod proposals;
 mod rate_limit;
 mod rates;
 mod read_pass;
 pub(crate) mod reasons;
 mod recent;
+mod repetitions;
 pub(crate) mod result_cache;
 mod tokens;
 mod vote_cache;
+mod write_queue;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -33,7 +34,7 @@ use std::thread::available_parallelism;
 use std::time::Duration;
 
 use aegis_crypto::Digest;
-use aegis_http::{Holder, LimitedResource, Share};
+use aegis_http::Holder;
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, LogIndex, Principal, ProblemCode, Receipt,
     Refused, query,
@@ -43,7 +44,7 @@ pub(crate) use caller::{ApiCaller, CallerIdentity};
 pub(crate) use draft_access::{DraftCaller, DraftCredential, member_record};
 pub use read_pass::ReadPass;
 
-use crate::backend::{Backend, Consistency, LedgerView, ReadError};
+use crate::backend::{Backend, Consistency, Credential, LedgerView, ReadError};
 use crate::directory::Directories;
 use crate::fair_queue::{FairQueue, Turn};
 use crate::metrics::PROPOSALS_FAILED;
@@ -56,6 +57,7 @@ use keys::KeyCache;
 use rates::Rates;
 use tokens::TokenSettings;
 use vote_cache::VoteCache;
+use write_queue::{Overloaded, WriteQueue, WriteTurn};
 
 /// The maximum number of large reads at the same time, for each core: of all callers, and of one caller. Others wait.
 const SCANS_PER_CORE: (usize, usize) = (4, 2);
@@ -97,9 +99,7 @@ pub(crate) struct Service {
     /// Analyses, which read and compare large amounts of data. They may use half of the cores, and each caller can run
     /// one at a time.
     analysis_queue: FairQueue,
-    /// Limits the writes that wait for their answers.
-    writes: LimitedResource,
-    overload: overload::OverloadGuard,
+    write_queue: WriteQueue,
     pub(crate) rates: Rates,
     pub(crate) draft_reads: FairQueue,
     ballot_groups: Arc<BallotGroups>,
@@ -137,7 +137,7 @@ impl Service {
                 let backend = Arc::clone(&backend);
                 move |ballots| {
                     let backend = Arc::clone(&backend);
-                    Box::pin(async move { backend.cast(ballots).await })
+                    Box::pin(async move { repetitions::cast_new(&*backend, ballots).await })
                 }
             }),
             directories: Arc::new(Directories::new(backend.agent_changes())),
@@ -145,8 +145,7 @@ impl Service {
             activity: activity::ActivityCounts::default(),
             read_queue: per_core(SCANS_PER_CORE),
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
-            writes: LimitedResource::per_holder(settings.writes_max),
-            overload: overload::OverloadGuard::new(),
+            write_queue: WriteQueue::new(settings.writes_max),
             rates: Rates::new(settings.rates),
             draft_reads: FairQueue::new(DRAFT_READS.0, DRAFT_READS.1),
             result_cache: result_cache::ResultCache::default(),
@@ -172,13 +171,8 @@ impl Service {
         format!("{:016x}-{number:x}", self.request_ids.node_random)
     }
 
-    /// Counts a write that is in progress towards the caller's limit.
-    fn take_write_share(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
-        self.writes.take_one(identity.holders()).ok_or_else(too_many_writes)
-    }
-
-    pub(crate) fn admit_ballot(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
-        self.overload.admit(identity.holders()).map_err(|_| too_many_writes())
+    async fn write_turn(&self, identity: &CallerIdentity, items: usize) -> Result<WriteTurn, Problem> {
+        self.write_queue.wait(identity.sender(), items).await.map_err(|Overloaded| too_many_writes())
     }
 
     /// Writes an entry to the log and returns its receipt. `statement` is the signed one that authorises it, if there is one.
@@ -192,30 +186,54 @@ impl Service {
         let credential = statement.map_or_else(|| caller.credential(), |it| it.to_owned().into());
         identity.identify(&entry.principal);
         self.check_level(entry.command.level()).await?;
-        self.rates.admit_write(identity)?;
-        let _share = self.take_write_share(identity)?;
-        let repeat = entry.request.is_some().then(|| entry.clone());
-        let (index, mut answer) = self.backend.submit(entry, credential).await?;
-        if answer.is_refused() {
-            self.rates.count_refusal(identity);
-        } else {
-            identity.was_written.store(true, Ordering::Relaxed);
-        }
-        // The ledger compares the bytes of request bodies. This rule cannot change, or nodes of different versions
-        // would disagree. But a client may repeat a request with other white space, so the commands are compared here.
-        if let (Err(Refused::IdempotencyMismatch { .. }), Some(repeat)) = (&answer.outcome, repeat) {
-            let view = self.backend.view(Consistency::Linearizable).await?;
-            answer = query::answer(&*view.archive, &repeat)?.unwrap_or(answer);
-        }
-        let remedy = match (statement, caller.idempotency_key) {
-            (Some(_), _) if answer.index != index => "sign it with a new `jti` or `seq`",
-            (None, Some(_)) if answer.index != index => "use a new Idempotency-Key",
-            _ => return to_result(answer),
+        let _turn = self.write_turn(identity, 1).await?;
+        let can_be_repeated = statement.is_some() || caller.idempotency_key.is_some();
+        let first = if can_be_repeated { self.first_answer(&entry, Consistency::Stale).await? } else { None };
+        let (answer, is_replayed) = match first {
+            Some(answer) => (answer, true),
+            None => self.write(identity, entry, credential).await?,
         };
+        identity.was_written.fetch_or(!answer.is_refused(), Ordering::Relaxed);
+        if !(is_replayed && can_be_repeated) {
+            return to_result(answer);
+        }
+        let remedy =
+            if statement.is_some() { "sign it with a new `jti` or `seq`" } else { "use a new Idempotency-Key" };
         identity.is_replayed.store(true, Ordering::Relaxed);
         let stored =
             format!(". This is the stored answer of {}; to try the request again, {remedy}", answer.time.rfc3339());
         to_result(answer).map_err(|problem| problem.with_more_detail(&stored))
+    }
+
+    /// Returns the ledger's answer, and whether it is that of an earlier entry.
+    async fn write(
+        &self,
+        identity: &CallerIdentity,
+        entry: Entry,
+        credential: Credential,
+    ) -> Result<(Answer, bool), Problem> {
+        self.rates.admit_write(identity)?;
+        let repeat = entry.request.is_some().then(|| entry.clone());
+        let (index, mut answer) = self.backend.submit(entry, credential).await?;
+        if answer.is_refused() || answer.index != index {
+            self.rates.count_refusal(identity);
+        }
+        // The ledger compares the bytes of request bodies. This rule cannot change, or nodes of different versions
+        // would disagree. But a client may repeat a request with other white space, so the commands are compared here.
+        if let (Err(Refused::IdempotencyMismatch { .. }), Some(repeat)) = (&answer.outcome, repeat) {
+            answer = self.first_answer(&repeat, Consistency::Linearizable).await?.unwrap_or(answer);
+        }
+        let is_replayed = answer.index != index;
+        Ok((answer, is_replayed))
+    }
+
+    async fn first_answer(&self, entry: &Entry, consistency: Consistency) -> Result<Option<Answer>, Problem> {
+        let view = self.backend.view(consistency).await?;
+        let Some(answer) = query::answer(&*view.archive, entry)? else {
+            return Ok(None);
+        };
+        let now = query::core(&*view.archive)?.time.max(self.backend.now());
+        Ok((now < answer.expires()).then_some(answer))
     }
 
     /// Carries out a command on behalf of `principal`. If the request is repeated, the command is still carried out

@@ -23,7 +23,7 @@ pub struct ApiSettings {
     /// The maximum size of all request bodies of one caller that are in memory at the same time, in bytes. Further
     /// requests get the status 429.
     pub body_memory_bytes: usize,
-    /// The maximum number of writes of one caller that wait for their answers. Further writes get the status 429.
+    /// The maximum number of writes in progress. Further ones wait.
     pub writes_max: usize,
     pub rates: RateLimits,
     /// The proxies whose `Forwarded` and `X-Forwarded-For` headers are trusted.

@@ -109,6 +109,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         }),
         deciders: Some(Deciders::read(&*view.archive)?),
         has_drafts: backend.drafting().is_used(),
+        restore_is_pending: core.incarnation != status.incarnation,
     };
     Ok(Reply::json(&body).at(view.index))
 }

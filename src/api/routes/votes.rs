@@ -70,7 +70,6 @@ const VOTES_MAX: usize = 1_000;
     ),
 )]
 pub(crate) async fn cast(call: &Call) -> HandlerResult {
-    let _share = call.service().admit_ballot(&call.identity)?;
     let request: VoteRequest<'_> = call.json()?;
     let ballot = check(request, call.backend().genesis().cluster_id())?;
     let is_terse = is_terse(&ballot);

@@ -10,13 +10,14 @@ use std::pin::pin;
 use std::sync::{Arc, MutexGuard};
 use std::time::Duration;
 
-use aegis_ledger::{Answer, BATCH_MAX, CastReceipt, LogIndex, Receipt, ReceivedBallot, Refusal, SpaceId};
+use aegis_ledger::{BATCH_MAX, ReceivedBallot, SpaceId};
 use aegis_locks::Mutex;
 use futures::future::BoxFuture;
 use tokio::sync::oneshot;
 use tokio::task::yield_now;
 use tokio::time::{Instant, timeout};
 
+use super::repetitions::CastBallot;
 use crate::backend::SubmitError;
 use crate::problem::Problem;
 
@@ -39,30 +40,9 @@ const GROUP_BYTES: usize = 256 << 10;
 /// The space that a voter's id names.
 type VoterSpace = Option<SpaceId>;
 
-type SubmittedEntry = BoxFuture<'static, Result<Answer, SubmitError>>;
+type SubmittedEntry = BoxFuture<'static, Result<Vec<CastBallot>, Problem>>;
 
-/// The result of one ballot: the index of its log entry, and whether the ledger has accepted it.
-type Cast = Result<(LogIndex, Result<CastReceipt, Refusal>), CastError>;
-
-/// Why the ledger has not judged a ballot.
-#[derive(Clone)]
-pub(super) enum CastError {
-    Submit(SubmitError),
-    /// The ledger refused the whole entry.
-    Refused(Refusal, LogIndex),
-    /// The answer has no receipt for the ballot.
-    WrongReceipt,
-}
-
-impl From<CastError> for Problem {
-    fn from(error: CastError) -> Self {
-        match error {
-            CastError::Submit(error) => error.into(),
-            CastError::Refused(refusal, index) => Self::from(refusal).at(index),
-            CastError::WrongReceipt => Self::wrong_receipt(),
-        }
-    }
-}
+type Cast = Result<CastBallot, Problem>;
 
 struct WaitingBallot {
     ballot: ReceivedBallot,
@@ -107,10 +87,10 @@ impl BallotGroups {
         match self.join(ballot) {
             Joined::First(ballot, turn) => {
                 let mut cast = turn.submit(vec![ballot]).await;
-                cast.pop().unwrap_or(Err(CastError::WrongReceipt))
+                cast.pop().unwrap_or_else(|| Err(Problem::wrong_receipt()))
             }
             // The sender is dropped without a result only if the task that submits the ballots was aborted.
-            Joined::Waiting(result) => result.await.unwrap_or(Err(CastError::Submit(SubmitError::Unknown))),
+            Joined::Waiting(result) => result.await.unwrap_or_else(|_| Err(SubmitError::Unknown.into())),
         }
     }
 
@@ -152,18 +132,9 @@ impl BallotGroups {
     /// Submits ballots in one entry, and returns a result for each.
     async fn submit(&self, ballots: Vec<ReceivedBallot>) -> Vec<Cast> {
         let count = ballots.len();
-        let failed = |error: CastError| vec![Err(error); count];
-        let answer = match (self.submit_entry)(ballots).await {
-            Ok(answer) => answer,
-            Err(error) => return failed(CastError::Submit(error)),
-        };
-        let index = answer.index;
-        match answer.outcome {
-            Ok(Receipt::Cast(receipts)) if receipts.len() == count => {
-                receipts.into_iter().map(|receipt| Ok((index, receipt))).collect()
-            }
-            Ok(_) => failed(CastError::WrongReceipt),
-            Err(refusal) => failed(CastError::Refused(refusal, index)),
+        match (self.submit_entry)(ballots).await {
+            Ok(cast) => cast.into_iter().map(Ok).collect(),
+            Err(problem) => (0..count).map(|_| Err(problem.clone())).collect(),
         }
     }
 }

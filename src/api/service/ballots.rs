@@ -5,12 +5,13 @@ use std::sync::Arc;
 
 use aegis_crypto::{PublicKey, Signatures};
 use aegis_ledger::{
-    Archive, CastReceipt, FrozenTerms, LogIndex, Principal, ProposalNo, Receipt, ReceivedBallot, Refusal, query,
+    Archive, CastReceipt, FrozenTerms, LogIndex, Principal, ProposalNo, ReceivedBallot, Refusal, query,
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature};
 use super::rates::RateExceeded;
-use super::{CallerIdentity, Service, batch, to_result};
+use super::repetitions::{CastBallot, cast_new};
+use super::{CallerIdentity, Service, batch};
 use crate::backend::{Backend, Consistency};
 use crate::problem::Problem;
 
@@ -63,6 +64,7 @@ impl Service {
         identity: &CallerIdentity,
         ballot: ReceivedBallot,
     ) -> Result<(LogIndex, CastReceipt), Problem> {
+        let _turn = self.write_turn(identity, 1).await?;
         let signer = signer(&ballot);
         let ballot = if ballot.signed.is_encrypted() {
             let mut checked = self.check_signatures(identity, vec![Ok(ballot)]).await?;
@@ -76,14 +78,19 @@ impl Service {
         if let Err(exceeded) = self.rates.admit_write(identity) {
             self.only_first_ballots(identity, vec![Ok(ballot.clone())], exceeded).await?;
         }
-        let _share = self.take_write_share(identity)?;
-        let (index, receipt) = self.ballot_groups.cast(ballot).await?;
-        match receipt {
-            Ok(receipt) => Ok((index, receipt)),
-            Err(refusal) => {
-                self.rates.count_refusal(identity);
-                Err(self.problem_with_ballot(refusal).await.at(index))
-            }
+        let cast = self.ballot_groups.cast(ballot).await?;
+        let index = cast.index;
+        Ok((index, self.settle(identity, cast).await.map_err(|problem| problem.at(index))?))
+    }
+
+    /// Charges a wasted write to its caller, and returns the answer for the voter.
+    async fn settle(&self, identity: &CallerIdentity, cast: CastBallot) -> Result<CastReceipt, Problem> {
+        if cast.is_wasted {
+            self.rates.count_refusal(identity);
+        }
+        match cast.receipt {
+            Ok(receipt) => Ok(receipt),
+            Err(refusal) => Err(self.problem_with_ballot(refusal).await),
         }
     }
 
@@ -132,13 +139,14 @@ impl Service {
         Problem::closed_early()
     }
 
-    /// Casts several ballots. Each is accepted or refused on its own. The index is that of the log entry with the
-    /// ballots, or `None` if all were refused before.
+    /// Casts several ballots. Each is accepted or refused on its own. The state at the index has all results. There
+    /// is no index if all ballots were refused before the log.
     pub(crate) async fn cast_all(
         &self,
         identity: &CallerIdentity,
         ballots: Vec<Result<ReceivedBallot, Problem>>,
     ) -> Result<(Option<LogIndex>, Vec<Result<CastReceipt, Problem>>), Problem> {
+        let _turn = self.write_turn(identity, ballots.len()).await?;
         let mut ballots = self.check_signatures(identity, ballots).await?;
         if let Err(exceeded) = self.rates.admit_write(identity) {
             ballots = self.only_first_ballots(identity, ballots, exceeded).await?;
@@ -147,32 +155,14 @@ impl Service {
         if good.is_empty() {
             return Ok((None, positions.fill::<_, Problem>(Vec::new())?));
         }
-        let (index, receipts) = self.record(identity, good).await?;
-        let mut results = Vec::with_capacity(receipts.len());
-        for receipt in receipts {
-            results.push(match receipt {
-                Ok(receipt) => Ok(receipt),
-                Err(refusal) => Err(self.problem_with_ballot(refusal).await),
-            });
-        }
-        Ok((Some(index), positions.fill(results)?))
-    }
-
-    async fn record(
-        &self,
-        identity: &CallerIdentity,
-        ballots: Vec<ReceivedBallot>,
-    ) -> Result<(LogIndex, Vec<Result<CastReceipt, Refusal>>), Problem> {
         identity.identify(&Principal::Voters);
-        let _share = self.take_write_share(identity)?;
-        let answer = self.backend.cast(ballots).await?;
-        if answer.is_refused() {
-            self.rates.count_refusal(identity);
+        let cast = cast_new(&*self.backend, good).await?;
+        let index = cast.iter().map(|it| it.index).max();
+        let mut results = Vec::with_capacity(cast.len());
+        for ballot in cast {
+            results.push(self.settle(identity, ballot).await);
         }
-        match to_result(answer)? {
-            (index, Receipt::Cast(receipts)) => Ok((index, receipts)),
-            _ => Err(Problem::wrong_receipt()),
-        }
+        Ok((index, positions.fill(results)?))
     }
 
     async fn secret_votes(&self, ballots: &[Result<ReceivedBallot, Problem>]) -> Result<SecretVotes, Problem> {

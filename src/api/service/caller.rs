@@ -92,10 +92,9 @@ impl CallerIdentity {
         self.authenticated_holder().unwrap_or_else(|| self.client.clone())
     }
 
-    /// All holders towards whose limits the request counts.
-    pub(super) fn holders(&self) -> Vec<Holder> {
-        let address = self.client.clone();
-        self.authenticated_holder().into_iter().chain([address]).collect()
+    /// The holder of the token, or else the address. Anybody can send a signed text, so its signer does not count.
+    pub(super) fn sender(&self) -> Holder {
+        self.bearer.get().unwrap_or(&self.client).clone()
     }
 
     fn authenticated_holder(&self) -> Option<Holder> {

@@ -71,7 +71,7 @@ impl Rates {
         admit("writes", self.writes.as_ref(), identity)
     }
 
-    /// Counts a write that the ledger has refused. It stays in the audit log for ever.
+    /// Counts a write that has reached the log, and has changed nothing.
     pub(super) fn count_refusal(&self, identity: &CallerIdentity) {
         if let Some(limit) = &self.refusals
             && let Some(caller) = identity.rated()

@@ -72,6 +72,21 @@ async fn refused_writes_stop_before_the_log() {
 }
 
 #[tokio::test]
+async fn each_refused_ballot_of_a_batch_counts() {
+    let world = limited(|rates| rates.refusals_per_minute = NonZeroU32::new(2)).await;
+    let proposal = world.propose().await;
+    let mut votes = vec![ballot(1, &world.vote(1, &proposal, "for").await)];
+    for voter in [2, 3] {
+        let mut invalid = world.vote(voter, &proposal, "for").await;
+        invalid.digest = aegis_crypto::Digest::ZERO;
+        votes.push(ballot(voter, &invalid));
+    }
+    let batch = json!({"votes": votes});
+    world.post("/votes/batch").json(&batch).send().await.ok(200);
+    assert_limited(&world.post("/votes/batch").json(&batch).send().await, "2 refused writes");
+}
+
+#[tokio::test]
 async fn a_first_valid_ballot_is_never_limited() {
     let world = limited(|rates| rates.writes_per_minute = NonZeroU32::new(1)).await;
     let proposals = [world.propose().await, world.propose().await];

@@ -61,25 +61,62 @@ async fn the_ballot_in_the_api_document_is_valid() {
 }
 
 #[tokio::test]
-async fn ballots_that_wait_for_an_entry_count_as_writes_in_progress() {
-    const VOTERS: u32 = 21;
-    let world = ApiWorld::with_settings(|settings| settings.writes_max = 21).await;
-    world.register(VOTERS + 1);
-    let proposals = [world.propose().await, world.propose().await];
+async fn another_caller_writes_while_the_excess_of_one_waits() {
+    let world = ApiWorld::with_settings(|settings| {
+        settings.writes_max = 2;
+        settings.trusted_proxies = vec!["127.0.0.1/32".parse().unwrap()];
+    });
+    let world = world.await;
+    world.register(9);
+    let proposal = world.propose().await;
     let permits = world.node.gate.available_permits();
     world.node.gate.forget_permits(permits);
-    let mut requests = FuturesUnordered::new();
-    for voter in 1..=VOTERS + 1 {
-        let proposal = &proposals[usize::from(voter % 2 == 0)];
-        let body = ballot(voter, &world.vote(voter, proposal, "for").await);
-        requests.push(world.post("/votes").json(&body).send());
+    let submitted = || world.node.submitted.load(Ordering::SeqCst);
+    let (before, mut requests) = (submitted(), FuturesUnordered::new());
+    for (voters, address, entries) in [(1..=7, "192.0.2.66", 1), (8..=8, "192.0.2.1", 2)] {
+        for voter in voters {
+            let body = ballot(voter, &world.vote(voter, &proposal, "for").await);
+            requests.push(world.post("/votes").header("x-forwarded-for", address).json(&body).send());
+        }
+        while submitted() < before + entries {
+            let answer = tokio::time::timeout(Duration::from_millis(10), requests.next()).await;
+            assert!(answer.is_err(), "{answer:?}");
+        }
     }
-    // One ballot exceeds the limit of writes in progress. So all others are waiting when it is refused.
-    let refused = requests.next().await.unwrap();
-    assert_eq!(refused.status, 429, "{refused:?}");
     world.node.gate.add_permits(permits);
     while let Some(answer) = requests.next().await {
         answer.ok(201);
+    }
+    let votes = world.read(&format!("/proposals/{proposal}/votes")).await;
+    assert_eq!(votes["votes"][1]["agent_id"], "a8", "{votes}");
+}
+
+#[tokio::test]
+async fn a_repetition_gets_its_first_answer_and_writes_nothing() {
+    let world = ApiWorld::with_agents(3).await;
+    let proposal = world.propose().await;
+    let submitted = || world.node.submitted.load(Ordering::SeqCst);
+    let signed = async |voter| ballot(voter, &world.vote(voter, &proposal, "for").await);
+    let batch = async |votes: Vec<&Value>| {
+        let answer = world.post("/votes/batch").json(&json!({"votes": votes})).send().await.ok(200);
+        Value::from_iter(answer["results"].as_array().unwrap().iter().map(|it| it["status"].clone()))
+    };
+    let [one, two, three] = [signed(1).await, signed(2).await, signed(3).await];
+    let first = world.post("/votes").json(&one).send().await.ok(201);
+    let mut spoilt = two.clone();
+    spoilt["justification"] = json!("This was not signed.");
+    assert_eq!(batch(vec![&one, &spoilt, &two, &two]).await, json!([200, 422, 201, 200]));
+    let keyed = document(json!({}));
+    let propose = || world.post("/proposals").token(ADMIN).header("idempotency-key", "once").json(&keyed).send();
+    let created = propose().await.ok(201);
+
+    for has_ended in [false, true] {
+        let entries = submitted();
+        assert_eq!(world.post("/votes").json(&one).send().await.ok(200), first, "{has_ended}");
+        assert_eq!(batch(vec![&two; 256]).await, json!(vec![200; 256]));
+        assert_eq!(propose().await.ok(201), created);
+        assert_eq!(submitted(), entries);
+        assert!(world.post("/votes").json(&three).send().await.status.is_success());
     }
 }
 

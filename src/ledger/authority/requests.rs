@@ -85,7 +85,14 @@ fn forget(tx: &mut Transaction<'_>, expiry: Vec<u8>) -> Result<(), ArchiveError>
 impl RequestRecord {
     /// Returns the time from which the key can be used for another request.
     fn expires(&self) -> LedgerTime {
-        self.answer.time.plus_s(REQUEST_KEPT_S).plus_ms(1)
+        self.answer.expires()
+    }
+}
+
+impl Answer {
+    /// Returns the time from which a repetition of the request no longer gets this answer.
+    pub fn expires(&self) -> LedgerTime {
+        self.time.plus_s(REQUEST_KEPT_S).plus_ms(1)
     }
 }
 

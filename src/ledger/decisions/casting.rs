@@ -437,23 +437,27 @@ fn closed_or_unknown(tx: &Transaction<'_>, checked: &CheckedBallot, jws: &str) -
     let record =
         tx.read::<ProposalRecord>(checked.proposal)?.ok_or_else(|| Refusal::unknown_proposal(checked.proposal))?;
     let closed = Refusal::VotingClosed { proposal: checked.proposal, status: record.status };
-    // The archive still lists ballots that this log entry has deleted.
-    if tx.deleted_ballots(checked.proposal)?.is_some() {
-        return Err(closed.into());
-    }
+    stored_receipt(tx, checked, jws, usize::MAX)?.ok_or_else(|| closed.into())
+}
+
+/// Looks for a ballot among the newest `ballots_max` that its voter has cast on the proposal.
+pub(crate) fn stored_receipt(
+    tx: &Transaction<'_>,
+    checked: &CheckedBallot,
+    jws: &str,
+    ballots_max: usize,
+) -> Result<Option<CastReceipt>, ArchiveError> {
     let prefix = key::voter_proposal(&checked.voter, checked.proposal);
     let end = key::after_prefix(&prefix);
     let mut numbers = Vec::new();
-    tx.before.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Ascending, &mut |row_key, _| {
-        if let Some(number) = row_key.last_chunk::<8>() {
-            numbers.push(u64::from_be_bytes(*number));
-        }
-        ControlFlow::Continue(())
+    tx.before.scan(Table::VotesByVoter, &prefix, end.as_deref(), ScanOrder::Descending, &mut |row_key, _| {
+        numbers.extend(row_key.last_chunk::<8>().map(|number| u64::from_be_bytes(*number)));
+        if numbers.len() < ballots_max { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
     })?;
-    for number in numbers {
-        if let Some(receipt) = repeated(tx, checked.stored_as(number), jws)? {
-            return Ok(receipt);
-        }
+    // The archive still lists ballots that this log entry has deleted.
+    if numbers.is_empty() || tx.deleted_ballots(checked.proposal)?.is_some() {
+        return Ok(None);
     }
-    Err(closed.into())
+    let mut receipts = numbers.into_iter().map(|number| repeated(tx, checked.stored_as(number), jws));
+    receipts.find_map(Result::transpose).transpose()
 }

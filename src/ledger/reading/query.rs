@@ -102,7 +102,7 @@ pub use members::{invited_voters, voting_members};
 pub use named::named_proposals;
 pub use panel::panel;
 pub use reasons::each_reason;
-pub use requests::answer;
+pub use requests::{answer, receipt};
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
 pub use seats::anchor::{Anchor, is_contradicted};
 pub use seats::contributions::awaits_contribution;

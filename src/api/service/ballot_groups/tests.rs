@@ -35,7 +35,7 @@ async fn entries(voters: &[&str], latency: Duration) -> Vec<String> {
         submitted.lock().push(voters);
         Box::pin(async move {
             sleep(latency).await;
-            Err(SubmitError::Unknown)
+            Err(SubmitError::Unknown.into())
         })
     });
     join_all(voters.iter().map(|voter| groups.cast(ballot(voter)))).await;
@@ -73,7 +73,7 @@ async fn a_ballot_needs_one_round_trip_on_a_long_link() {
     let groups = &BallotGroups::new(move |_| {
         Box::pin(async move {
             sleep(round_trip).await;
-            Err(SubmitError::Unknown)
+            Err(SubmitError::Unknown.into())
         })
     });
     join_all((0..16).map(|voter| async move {

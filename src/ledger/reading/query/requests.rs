@@ -1,11 +1,27 @@
-//! Answers to requests with an idempotency key.
+//! The first answers to requests and ballots that are repeated.
 
+use crate::decisions::casting;
+use crate::documents::SignedBallot;
 use crate::entry::Entry;
-use crate::refusals::Answer;
-use crate::tables::{Archive, ArchiveError, Record, RequestRecord};
-use crate::types::AuditEntry;
+use crate::refusals::{Answer, CastReceipt};
+use crate::tables::{Archive, ArchiveError, ProposalRecord, Record, RequestRecord, Transaction};
+use crate::types::{AuditEntry, Status};
 
 use super::core;
+
+/// So many of a voter's ballots are compared with a new one. The ledger recognizes older ones too.
+const COMPARED_BALLOTS_MAX: usize = 64;
+
+/// Returns the receipt that the ledger would give, if it has this ballot already.
+pub fn receipt(archive: &dyn Archive, signed: &SignedBallot) -> Result<Option<CastReceipt>, ArchiveError> {
+    let (tx, ballot) = (Transaction::reading(archive), signed.ballot());
+    let Some(receipt) = casting::stored_receipt(&tx, ballot, signed.jws(), COMPARED_BALLOTS_MAX)? else {
+        return Ok(None);
+    };
+    let is_repetition =
+        |it: ProposalRecord| !it.status.is_active() || (it.status == Status::Voting && it.round == ballot.round);
+    Ok(ProposalRecord::read(archive, ballot.proposal)?.is_some_and(is_repetition).then_some(receipt))
+}
 
 /// Returns the stored answer to an earlier request with the same idempotency key. Returns `None` if there is none, or
 /// if the key was used for another request.
