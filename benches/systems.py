@@ -77,6 +77,7 @@ def ask(url: str | Request, body: bytes | None = None) -> Any:
 class System:
     name: str
     protocol: str
+    health_path: str
     authorization = b""
 
     def __init__(self, setting: Setting, port: int, nodes: int) -> None:
@@ -112,6 +113,10 @@ class System:
 
     def writes(self, count: int) -> list[Exchange]:
         """Returns at least so many writes. The caller deletes those that it has sent."""
+        raise NotImplementedError
+
+    def json_writes(self, count: int) -> list[tuple[str, bytes]]:
+        """Returns the paths and bodies of so many writes over HTTP."""
         raise NotImplementedError
 
     def spread(self, writes_each: int) -> tuple[list[Exchange], list[Exchange]]:
@@ -153,7 +158,7 @@ class System:
 
 
 class Etcd(System):
-    protocol = "grpc"
+    protocol, health_path = "grpc", "/health"
 
     def __init__(self, setting: Setting, port: int, binary: str) -> None:
         super().__init__(setting, port, 3)
@@ -183,6 +188,9 @@ class Etcd(System):
     def writes(self, count: int) -> list[Exchange]:
         return [self.call(random.randrange(1_000_000), True) for _ in range(count)]
 
+    def json_writes(self, count: int) -> list[tuple[str, bytes]]:
+        return [("/v3/kv/put", b'{"key":"aw==","value":"dg=="}')] * count
+
     def spread(self, writes_each: int) -> tuple[list[Exchange], list[Exchange]]:
         reads, writes = ([self.call(number, is_put) for number in range(SPREAD)] for is_put in (False, True))
         self.load(2, Load(writes, 256))
@@ -190,7 +198,7 @@ class Etcd(System):
 
 
 class Aegis(System):
-    protocol = "http"
+    protocol, health_path = "http", "/readyz"
 
     def __init__(self, setting: Setting, port: int, binary: str, name: str, is_closed: bool = False) -> None:
         super().__init__(setting, port, 4 if setting.committee else 3)
@@ -262,6 +270,10 @@ class Aegis(System):
         if len(self.unsent) < count:
             self.unsent += self.ballots(count, 1_000)
         return self.unsent
+
+    def json_writes(self, count: int) -> list[tuple[str, bytes]]:
+        unsent = self.writes(count)
+        return [unsent.pop()[:2] for _ in range(count)]
 
     def spread(self, writes_each: int) -> tuple[list[Exchange], list[Exchange]]:
         writes = self.ballots(SPREAD * writes_each, writes_each)

@@ -89,8 +89,10 @@ impl LoadConnection {
                 sender.send_request(request.body(content)?).await?
             }
         };
+        // These are the codes RESOURCE_EXHAUSTED and UNAVAILABLE.
+        let is_busy = answer.headers().get("grpc-status").is_some_and(|it| it == "8" || it == "14");
         let (status, answer) = (answer.status(), answer.into_body().collect().await?);
-        if [StatusCode::TOO_MANY_REQUESTS, StatusCode::SERVICE_UNAVAILABLE].contains(&status) {
+        if is_busy || [StatusCode::TOO_MANY_REQUESTS, StatusCode::SERVICE_UNAVAILABLE].contains(&status) {
             return Ok(false);
         }
         let is_done = match self {

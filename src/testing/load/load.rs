@@ -39,7 +39,7 @@ impl LoadPlan {
         Ok(json!({"seconds": seconds, "sent": sent.load(Ordering::Relaxed), "done": done, "refused": refused}))
     }
 
-    /// The time of an answer counts from when its request was due, also if no connection was free then.
+    /// The time of a success counts from when its request was due, also if no connection was free then.
     async fn send(
         self: Arc<Self>,
         mut connection: LoadConnection,
@@ -56,8 +56,9 @@ impl LoadPlan {
             if due > now {
                 sleep_until(due).await;
             }
+            let sent_at = Instant::now();
             let is_done = connection.exchange(&self.exchanges[number as usize % self.exchanges.len()]).await?;
-            answers.push((is_done, due.elapsed()));
+            answers.push((is_done, if is_done { due } else { sent_at }.elapsed()));
         }
     }
 }
