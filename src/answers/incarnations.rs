@@ -30,18 +30,22 @@ impl<'a> Incarnations<'a> {
 
     /// Returns the incarnations that may be the cluster's. If there are several, nothing may be written to any of them.
     pub fn current(&self) -> BTreeSet<u64> {
-        let mut left = BTreeSet::from_iter(self.0.keys().copied());
+        // Only a newer incarnation ends another, so the newest is left.
+        let unended = BTreeSet::from_iter(self.0.keys().copied().filter(|it| !self.is_ended(*it)));
+        let mut left = unended.clone();
         let mut prefer = |is_better: &dyn Fn(u64) -> bool| {
             if left.iter().any(|it| is_better(*it)) {
                 left.retain(|it| is_better(*it));
             }
         };
-        prefer(&|it| !self.is_ended(it));
         // A node that has missed a restore can acknowledge nothing by itself.
         prefer(&|it| self.0[&it].iter().any(|status| status.leader.is_some()));
         // A single node may lie.
         prefer(&|it| self.0[&it].len() > 1);
-        left
+        // A drill is newer than the real cluster, and does not claim to have ended it.
+        let is_drill_of = |new: u64, old: u64| old < new && !self.statements(new).any(|it| it.ended.contains(&old));
+        let is_current = |old: &u64| left.contains(old) || left.iter().any(|new| is_drill_of(*new, *old));
+        unended.into_iter().filter(is_current).collect()
     }
 
     fn judges(&self, incarnation: u64) -> Vec<&'a ClusterStatus> {

@@ -349,6 +349,15 @@ impl ClusterFolder {
         Ok(roots.genesis.cluster_id())
     }
 
+    /// Removes the folder that an interrupted command has left for a node, unless it has the node's private key.
+    pub fn remove_unfinished(&self, id: u64) -> FolderResult<()> {
+        let dir = self.node(id);
+        if dir.exists() && !dir.join(certificates::NODE_KEY).exists() {
+            fs::remove_dir_all(&dir).with_context(|| format!("cannot remove {}", dir.display()))?;
+        }
+        Ok(())
+    }
+
     /// Reads the cluster's genesis document.
     pub fn read_genesis(&self) -> FolderResult<Genesis> {
         let path = self.public_file(GENESIS);

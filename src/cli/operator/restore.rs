@@ -17,6 +17,7 @@ mod sources;
 mod successors;
 mod survey;
 mod survivor;
+mod working;
 
 use std::path::PathBuf;
 

@@ -8,7 +8,7 @@ use aegis_answers::cluster::Member;
 use aegis_answers::incarnations::Incarnations;
 use aegis_answers::node::ClusterStatus;
 use aegis_client::readings::PATIENCE;
-use aegis_client::{Answer, Client, ClientError};
+use aegis_client::{Answer, Client};
 use aegis_files::secret;
 use aegis_offline::folder::{ClusterFolder, NodePlan, split_address};
 use futures::future::join_all;
@@ -77,12 +77,52 @@ pub(super) async fn ask(
     context: &Context<'_>,
     folder: &ClusterFolder,
 ) -> Result<Result<RunningCluster, NotAsked>, Failure> {
+    let AnsweringNodes { statuses, refusing, access } = answering(context, folder, BTreeSet::new()).await?;
+    let named = named_endpoints(context);
+    let meant = statuses.iter().filter(|it| named.contains(it.raw.endpoint.as_str()));
+    let meant = BTreeSet::from_iter(meant.map(|it| it.incarnation));
+    let statuses =
+        Vec::from_iter(statuses.into_iter().filter(|it| meant.is_empty() || meant.contains(&it.incarnation)));
+    let (Some(best), Some((client, token_file))) = (best(&statuses), access) else {
+        return Ok(Err(if refusing.is_empty() { NotAsked::NoAnswer } else { NotAsked::TokenRefused }));
+    };
+    let client = client.preferring(&best.raw.endpoint);
+    Ok(Ok(RunningCluster {
+        status: best.value.clone(),
+        settings: ClusterSettings::ask(&client, best).await,
+        reaches_leader: statuses.iter().any(|it| it.leader == Some(it.node_id)),
+        client,
+        access: (statuses.iter().map(|it| it.raw.endpoint.clone()).collect(), token_file),
+        views: statuses.iter().map(|it| it.members.clone()).collect(),
+    }))
+}
+
+fn named_endpoints(context: &Context<'_>) -> BTreeSet<String> {
+    let named = context.global.endpoint.iter().map(|it| it.trim().to_owned());
+    named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT).collect()
+}
+
+/// The nodes of a cluster that answer, of any incarnation.
+#[derive(Default)]
+pub(super) struct AnsweringNodes {
+    pub(super) statuses: Vec<Answer<ClusterStatus>>,
+    /// The endpoints that have refused a token.
+    pub(super) refusing: BTreeSet<String>,
+    /// A client with the token that has read the statuses, and the token's file.
+    access: Option<(Client, PathBuf)>,
+}
+
+/// Asks the nodes at `--endpoint`, at the addresses of the voters in the register, and at `further` endpoints.
+pub(super) async fn answering(
+    context: &Context<'_>,
+    folder: &ClusterFolder,
+    further: BTreeSet<String>,
+) -> Result<AnsweringNodes, Failure> {
     let (register, cluster) = (folder.register()?, folder.read_genesis()?.cluster_id());
     let recorded = register.nodes.iter().filter(|(_, node)| !node.is_gone && node.job_without_vote.is_none());
     let recorded = recorded.filter_map(|(id, node)| NodePlan::at(*id, &node.api_address, None));
-    let named = context.global.endpoint.iter().map(|it| it.trim().to_owned());
-    let named = BTreeSet::from_iter(named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT));
-    let endpoints = &named | &recorded.map(|node| node.endpoint()).collect();
+    let mut endpoints = &named_endpoints(context) | &further;
+    endpoints.extend(recorded.map(|node| node.endpoint()));
     let mut authorities = context.authority()?.unwrap_or_default();
     authorities.push(b'\n');
     authorities.extend(folder.read_authority()?.into_bytes());
@@ -94,40 +134,28 @@ pub(super) async fn ask(
         (found == cluster).then_some(endpoint)
     });
     let endpoints: Vec<_> = join_all(found).await.into_iter().flatten().collect();
-    let mut reason = NotAsked::NoAnswer;
+    let mut nodes = AnsweringNodes::default();
     if endpoints.is_empty() {
-        return Ok(Err(reason));
+        return Ok(nodes);
     }
     for file in std::iter::once(&folder.admin_token()).chain(&context.global.token_file) {
         let token = secret::read(file).map_err(Failure::failed)?;
         let client = Client::new(&endpoints, Some(&token), Some(&authorities), PATIENCE)?;
         let statuses = endpoints.iter().map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await });
-        let statuses = join_all(statuses).await;
-        let is_refusal = |error: &ClientError| error.refusal() == Some("unauthenticated");
-        if statuses.iter().any(|it| it.as_ref().is_err_and(is_refusal)) {
-            reason = NotAsked::TokenRefused;
+        for (endpoint, status) in endpoints.iter().zip(join_all(statuses).await) {
+            match status {
+                Ok(status) => nodes.statuses.push(status),
+                Err(error) => {
+                    nodes.refusing.extend((error.refusal() == Some("unauthenticated")).then(|| endpoint.clone()))
+                }
+            }
         }
-        let mut statuses =
-            Vec::from_iter(endpoints.iter().zip(statuses).filter_map(|(endpoint, it)| Some((endpoint, it.ok()?))));
-        let meant = statuses.iter().filter(|(endpoint, _)| named.contains(*endpoint));
-        let meant = BTreeSet::from_iter(meant.map(|(_, it)| it.incarnation));
-        statuses.retain(|(_, it)| meant.is_empty() || meant.contains(&it.incarnation));
-        let (endpoints, statuses): (Vec<_>, Vec<_>) =
-            statuses.into_iter().map(|(endpoint, it)| (endpoint.clone(), it)).unzip();
-        if let Some(best) = best(&statuses) {
-            let settings = ClusterSettings::ask(&client.preferring(&best.raw.endpoint), best).await;
-            let status = best.value.clone();
-            return Ok(Ok(RunningCluster {
-                status,
-                settings,
-                reaches_leader: statuses.iter().any(|it| it.leader == Some(it.node_id)),
-                client: client.preferring(&best.raw.endpoint),
-                access: (endpoints, file.clone()),
-                views: statuses.iter().map(|it| it.members.clone()).collect(),
-            }));
+        if !nodes.statuses.is_empty() {
+            nodes.access = Some((client, file.clone()));
+            break;
         }
     }
-    Ok(Err(reason))
+    Ok(nodes)
 }
 
 /// Nodes from before a restore may still run. Among rivals, the incarnation that most nodes have wins, and then the newest state.

@@ -16,9 +16,11 @@ use super::plan::{address, split_address};
 use super::register::RecordedNode;
 use super::{AUTHORITY, ClusterFolder, NodeFolderInput, NodeKeys, in_new_folder, read_public};
 
+pub(super) const NODE_KEY: &str = "node-key.pem";
+
 /// The files of a node's TLS certificates and their keys.
 pub(super) const FILES: [(SeenBy, &str, &str); 2] =
-    [(SeenBy::Nodes, "node.pem", "node-key.pem"), (SeenBy::Clients, "api.pem", "api-key.pem")];
+    [(SeenBy::Nodes, "node.pem", NODE_KEY), (SeenBy::Clients, "api.pem", "api-key.pem")];
 
 impl NodeFolderInput {
     /// Creates a node's TLS certificates, and their keys unless the node has its `own`.

@@ -50,6 +50,8 @@ check_replacement() {
     rm -r /disks/2/store/db
     refuses 4 'does not answer' "$1 --timeout 2"
     start 2
+    # A command was killed before it had recorded the new node.
+    mkdir cluster/node-4 && touch cluster/node-4/node.pem
     run "$1"
     aegis vote "$(grep -om 1 'prop_[0-9]*' /run/said | sed -n 1p)" for --agent alice --key alice.pem
     until_true 'node 4 has replaced node 2' bash -c "$1 | grep 'Node 4 has replaced node 2'"

@@ -73,6 +73,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     let known = status.map_or(register.incarnation, |status| status.incarnation);
     let incarnation = args.incarnation.unwrap_or(known);
     let new = std::slice::from_ref(&node);
+    if node.own_keys.is_some() && !register.nodes.contains_key(&id) {
+        folder.remove_unfinished(id)?;
+    }
     let cluster_id = folder.add_nodes(folder.dir(), new, &[], keys, StoreFolder::Make { incarnation })?;
     folder.update_register(new, &public, |register| {
         if let Ok(running) = &running {

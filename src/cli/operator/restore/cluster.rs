@@ -19,11 +19,9 @@ use super::{RestoreArgs, report};
 use crate::connection::context::Context;
 use crate::operator::backup_paths::settings_file;
 use crate::operator::init::show_start;
-use crate::operator::running;
 use crate::operator::taken_settings::{Succession, TakenSettings};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::runtime::block_on;
 
 struct ClusterRestore<'a> {
     args: &'a RestoreArgs,
@@ -62,7 +60,7 @@ pub(super) fn run(
         sources.old.warnings.push(warning.to_owned());
     }
     let is_local = args.own.through.is_none();
-    let is_copy = !args.dry_run && runs_elsewhere(context, folder, &members, keeps_nodes || args.new.hosts.is_empty())?;
+    let is_copy = !args.dry_run && sources.spare_working(context, folder, &members)?;
     let are_elsewhere = !keeps_nodes && !successors.nodes.iter().all(NodePlan::listens_on_loopback);
     if is_local && are_elsewhere && args.new.hosts.is_empty() && !args.dry_run {
         return Err(Failure::say(Exit::Usage, "the nodes are on other machines; nothing was changed")
@@ -109,26 +107,6 @@ pub(super) fn run(
         ))
     })?;
     restore.conclude(context, &staged, &old_data)
-}
-
-/// Returns true if the cluster has a leader, and shares no address with the restored one.
-fn runs_elsewhere(
-    context: &Context<'_>,
-    folder: &ClusterFolder,
-    members: &[SavedMember],
-    replaces_nodes: bool,
-) -> Result<bool, Failure> {
-    let Ok(running) = block_on(running::ask(context, folder))? else {
-        return Ok(false);
-    };
-    let mut addresses = running.status.members.iter().map(|it| &it.api_address);
-    let is_apart = addresses.all(|address| members.iter().all(|it| it.api_address != *address));
-    if !is_apart && replaces_nodes {
-        let what = format_args!("node {} still runs; nothing was changed", running.status.node_id);
-        return Err(Failure::say(Exit::Failed, what)
-            .advise("stop all nodes, and reach their machines with --through; or try the backup with --dry-run"));
-    }
-    Ok(is_apart && running.status.leader.is_some())
 }
 
 impl ClusterRestore<'_> {

@@ -155,8 +155,9 @@ fn make_plan(
                 .to_owned(),
         );
     }
+    let is_copy = folders.first().map_or(Ok(false), |folder| sources.spare_working(context, folder, &members))?;
     let plan = sources.plan(&mut context.console, &genesis, &members, &folders)?;
-    for folder in &folders {
+    for folder in folders.iter().filter(|_| !is_copy) {
         folder.remember_restore(&[], &[], &members, &plan.result)?;
     }
     Ok(plan)

@@ -34,11 +34,14 @@ pub(super) fn run(
     } else {
         named::members(voters.chain(learners), &sources.members, &folder.register()?)?
     };
+    let is_copy = sources.spare_working(context, folder, &members)?;
     let plan = sources.plan(&mut context.console, genesis, &members, std::slice::from_ref(folder))?;
     plan.write(file).map_err(Failure::failed)?;
     let restored = &plan.result;
     folder.sync_public_files()?;
-    folder.remember_restore(&[], &[], &members, restored)?;
+    if !is_copy {
+        folder.remember_restore(&[], &[], &members, restored)?;
+    }
     for warning in &sources.old.warnings {
         context.console.note(format_args!("WARNING: {warning}"));
     }

@@ -17,6 +17,8 @@ use clap::Args;
 use super::backup::OpenedBackup;
 use super::inventory::{Extent, FoundData, Inventory};
 use super::site::NodeSite;
+use super::working;
+use crate::connection::context::Context;
 use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::Console;
@@ -40,6 +42,9 @@ pub(super) struct SourceArgs {
     /// The file with drafts, comments and shared state; by default that of the backup
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     drafts: Option<PathBuf>,
+    /// End the running cluster with this incarnation, although it works
+    #[arg(long, value_name = "N", hide_short_help = true)]
+    end_incarnation: Option<u64>,
 }
 
 pub(super) struct RestoreSources {
@@ -57,6 +62,9 @@ pub(super) struct RestoreSources {
     unbelieved: Vec<UnbelievedSource>,
     drafts: Option<PathBuf>,
     lists: BTreeSet<PathBuf>,
+    given_up: Option<u64>,
+    /// The incarnations that work on other machines.
+    spared: BTreeSet<u64>,
 }
 
 impl RestoreSources {
@@ -73,6 +81,8 @@ impl RestoreSources {
         old.warnings.extend(backup.lacks());
         let named = [&args.drafts, &args.newer].into_iter().flatten().filter(|path| path.is_file());
         let mut sources = Self {
+            given_up: args.end_incarnation,
+            spared: BTreeSet::new(),
             members: backup.summary.members.clone(),
             later: Vec::new(),
             newer: Vec::new(),
@@ -205,6 +215,19 @@ impl RestoreSources {
         Ok(())
     }
 
+    /// Fails if these members would take the place of a cluster that works. Returns true if the cluster works on other
+    /// machines. The restored one is then a copy, and the operator's folder must stay as it is.
+    pub(super) fn spare_working(
+        &mut self,
+        context: &Context<'_>,
+        folder: &ClusterFolder,
+        members: &[SavedMember],
+    ) -> Result<bool, Failure> {
+        self.spared = working::elsewhere(context, folder, (members, &self.members), self.given_up)?;
+        let present = folder.register()?.incarnation;
+        Ok(self.spared.last().is_some_and(|newest| *newest >= present))
+    }
+
     /// Returns the incarnations that have had one of these addresses. A copy on other machines ends none.
     fn displaced(&self, members: &[SavedMember], registers: &[Register]) -> BTreeSet<u64> {
         let is_taken = |address: &String| members.iter().any(|it| it.peer_address == *address);
@@ -216,7 +239,8 @@ impl RestoreSources {
         let of_backups = iter::once(&self.backup.summary).chain(&self.later).map(|it| (it.incarnation, &it.members));
         let known = of_backups.chain(found.iter().map(|it| (it.data.position.incarnation, &it.data.members)));
         let known = known.filter(|(_, old)| old.iter().any(|it| is_taken(&it.peer_address)));
-        recorded.take(ENDED_MAX).chain(known.map(|(number, _)| number).take(ENDED_MAX)).collect()
+        let displaced = recorded.take(ENDED_MAX).chain(known.map(|(number, _)| number).take(ENDED_MAX));
+        displaced.chain(self.given_up).filter(|it| !self.spared.contains(it)).collect()
     }
 
     /// Returns the old nodes whose addresses none of these members has.

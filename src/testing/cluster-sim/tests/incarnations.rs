@@ -1,6 +1,7 @@
 //! Machines that were given up boot again after a restore.
 
 use std::fs;
+use std::process::Command;
 
 use aegis_simulation::accidents::boot_old_nodes;
 use aegis_simulation::cluster::{Cluster, PEER_PORT};
@@ -107,4 +108,50 @@ fn a_drill_on_other_machines_ends_nothing() {
         |options| cluster.cli_json(&format!("restore old.aegis --dry-run {options}"))["ended_incarnations"].to_string();
     assert_eq!(ended("--host 127.0.0.7 --host 127.0.0.8 --host 127.0.0.9"), "[]");
     assert_eq!(ended(""), "[0]");
+}
+
+#[test]
+fn no_restore_ends_a_cluster_that_works_unless_it_is_named() {
+    let cluster = &mut begun(Cluster::with_three_seats());
+    cluster.cli_ok("snapshot save old.aegis");
+    let decided = cluster.decide(1, "Roof");
+    cluster.kill(3);
+    fs::rename(cluster.file(3, "store"), cluster.world.path("lost")).unwrap();
+    cluster.finding("node_silent");
+    fs::create_dir(cluster.world.path("far")).unwrap();
+    let mut copy = Command::new("cp");
+    assert!(copy.args(["-a", "c/operator", "far"]).current_dir(cluster.world.path("")).status().unwrap().success());
+    let on_same_hosts = "restore old.aegis --operator far/operator --host 127.0.0.1 --host 127.0.0.2 --host 127.0.0.3";
+    let register = cluster.read("c/operator/cluster.json");
+    for line in [on_same_hosts, "restore old.aegis --plan plan", "snapshot restore old.aegis --to c/node-3/node.toml"] {
+        for option in ["", "--end-incarnation 7"] {
+            let exit = cluster.cli(&format!("{line} {option}"));
+            assert!(exit.code == Some(1) && exit.stderr.contains("aegis cluster replace 3"), "{exit:?}");
+        }
+    }
+    assert_eq!(cluster.read("c/operator/cluster.json"), register);
+
+    cluster.cli_ok("snapshot restore old.aegis --to c/node-3/node.toml --end-incarnation 0");
+    cluster.invariants = Invariants::default();
+    cluster.invariants.add_liar(3);
+    [1, 2].into_iter().for_each(|id| cluster.allow_end(id));
+    cluster.start(3);
+    cluster.until("the old nodes have ended", |it| (it.running() == [3]).then_some(()));
+    let remedy = cluster.finding("no_leader")["remedy"].to_string();
+    assert!(remedy.contains("node-1, node-2") && remedy.contains("--survivor 1"), "{remedy}");
+    cluster.restore_in_place("restore --survivor 1");
+    cluster.get(2, &format!("/proposals/{decided}")).is(200);
+}
+
+/// Node 3 has no statement, like a drill on other machines.
+#[test]
+fn no_command_uses_a_drill_while_the_real_cluster_has_no_leader() {
+    let cluster = &mut begun(Cluster::of(3));
+    restore_without_the_others(cluster, false);
+    cluster.start(1);
+    cluster.until("node 1 answers", |it| it.status(1));
+    for line in ["propose --title Roof", "snapshot save new.aegis"] {
+        let exit = cluster.cli(&format!("{line} --endpoint {},{}", Cluster::endpoint(1), Cluster::endpoint(3)));
+        assert!(exit.code == Some(5) && exit.stderr.contains("none of them was used"), "{exit:?}");
+    }
 }

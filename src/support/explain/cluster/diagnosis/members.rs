@@ -42,11 +42,27 @@ fn restore_from_survivor(examined: &Examination<'_>) -> String {
     format!("stop all nodes, and run {command}, with --through if they are on other machines")
 }
 
+/// A node that has kept its data ends when it reaches a restored one, and that data may be the newest.
+fn after_restore(examined: &Examination<'_>) -> String {
+    let others = examined.status.members.iter().filter(|it| it.votes() && it.id != examined.status.node_id);
+    let silent = Vec::from_iter(others.filter(|it| examined.reading(it).is_none()));
+    let Some(first) = silent.first() else {
+        return "the nodes were restored; wait until they have elected a leader".to_owned();
+    };
+    let names = Vec::from_iter(silent.iter().map(|it| it.name.as_str())).join(", ");
+    let command = RemedyCommand::RestoreSurvivor { id: first.id.0 };
+    format!(
+        "this node was restored; start the other restored nodes: {names}. If they still have their old data, the restore has \
+         ended them, as their logs say. To return to that data, stop all nodes, and run {command}"
+    )
+}
+
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
     let since = examined.status.leaderless_since?.timestamp();
     let remedy = match examined.status.applied_index {
         0 => "start more than half of the voting nodes; if the command that created them was interrupted, run it again"
             .to_owned(),
+        _ if examined.status.restore_is_pending => after_restore(examined),
         _ => format!(
             "bring back more than half of the voting nodes; if their disks are lost for good, {}",
             restore_from_survivor(examined)
