@@ -37,7 +37,7 @@ use aegis_crypto::Digest;
 use aegis_http::Holder;
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, LogIndex, Principal, ProblemCode, Receipt,
-    Refused, query,
+    ReceivedBallot, Refused, query,
 };
 
 pub(crate) use caller::{ApiCaller, CallerIdentity};
@@ -171,8 +171,21 @@ impl Service {
         format!("{:016x}-{number:x}", self.request_ids.node_random)
     }
 
-    async fn write_turn(&self, identity: &CallerIdentity, items: usize) -> Result<WriteTurn, Problem> {
-        self.write_queue.wait(identity.sender(), items).await.map_err(|Overloaded| too_many_writes())
+    /// Waits for the caller's turn. Members can share its address, so a first `ballot` waits even if the caller is told to slow down.
+    async fn write_turn(
+        &self,
+        identity: &CallerIdentity,
+        items: usize,
+        ballot: Option<&ReceivedBallot>,
+    ) -> Result<WriteTurn, Problem> {
+        let caller = identity.sender();
+        if self.write_queue.tells_to_slow_down(&caller) {
+            let view = self.backend.view(Consistency::Stale).await?;
+            if !ballot.map_or(Ok(false), |it| ballots::is_first(&*self.backend, &*view.archive, it))? {
+                return Err(too_many_writes());
+            }
+        }
+        self.write_queue.wait(caller, items).await.map_err(|Overloaded| too_many_writes())
     }
 
     /// Writes an entry to the log and returns its receipt. `statement` is the signed one that authorises it, if there is one.
@@ -186,7 +199,7 @@ impl Service {
         let credential = statement.map_or_else(|| caller.credential(), |it| it.to_owned().into());
         identity.identify(&entry.principal);
         self.check_level(entry.command.level()).await?;
-        let _turn = self.write_turn(identity, 1).await?;
+        let _turn = self.write_turn(identity, 1, None).await?;
         let can_be_repeated = statement.is_some() || caller.idempotency_key.is_some();
         let first = if can_be_repeated { self.first_answer(&entry, Consistency::Stale).await? } else { None };
         let (answer, is_replayed) = match first {

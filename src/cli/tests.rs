@@ -166,7 +166,7 @@ fn init_does_not_change_an_existing_cluster() {
     let genesis = std::fs::read(dir.join("genesis.json")).unwrap();
     let cluster_id = Digest::of(&genesis);
     let document: Value = serde_json::from_slice(&genesis).unwrap();
-    assert_eq!(document["committee"], serde_json::json!([]));
+    assert_eq!(document["committee"].as_array().unwrap().len(), 3);
     assert!(out.contains(&format!("Created cluster {cluster_id} (trial)")), "{out}");
     let token = secret::read(&dir.join("operator/admin.token")).unwrap();
     let registrar = secret::read_key(&dir.join("operator/registrar.pem")).unwrap();
@@ -277,7 +277,8 @@ fn the_options_determine_the_size_of_the_committee() {
         ("b", &["--committee", "--witnesses", "0"], [Some(3), Some(0), Some(2)]),
         ("c", &["--committee", "--nodes", "5", "--witnesses", "2"], [Some(7), Some(2), Some(5)]),
         ("d", &["--committee", "--nodes", "1"], [Some(1), Some(0), Some(1)]),
-        ("e", &[], [None; 3]),
+        ("e", &[], [Some(3), Some(0), Some(2)]),
+        ("f", &["--no-committee"], [None; 3]),
     ] {
         assert_eq!(sizes(name, words), expected, "{words:?}");
     }

@@ -14,7 +14,7 @@ use std::time::Duration;
 
 use aegis_answers::node::GENESIS;
 use aegis_answers::{BASE, ProblemDocument};
-use aegis_crypto::Digest;
+use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::AgentId;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
@@ -30,7 +30,6 @@ use crate::error::ClientError;
 use crate::error::MAY_HAVE_RECEIVED;
 use crate::others::{check_credential_to, is_loopback, read_within, reason_of, retry_after};
 use crate::reader::{Reader, ReaderKey};
-use crate::signing::statements::Signer;
 
 /// The timeout for opening a connection.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -249,8 +248,8 @@ impl Client {
     }
 
     /// Returns a copy of this client that needs no token to read a closed cluster. It reads what the agent may read.
-    pub fn reading_as(&self, agent: Signer<'_>) -> Self {
-        self.with_reader(agent.id, ReaderKey::Loaded(Box::new(agent.key.clone())))
+    pub fn reading_as(&self, agent: &AgentId, key: &SecretKey) -> Self {
+        self.with_reader(agent, ReaderKey::Loaded(Box::new(key.clone())))
     }
 
     /// Like [`Self::reading_as`], with the file of the agent's key.

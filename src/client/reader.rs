@@ -2,14 +2,16 @@
 
 use std::path::PathBuf;
 
-use aegis_crypto::{Digest, SecretKey, Typ};
+use aegis_crypto::claims::ReadPassClaims;
+use aegis_crypto::{Digest, SecretKey, Typ, jws};
 use aegis_files::secret;
 use aegis_ledger::AgentId;
 use aegis_locks::Mutex;
 use http::HeaderValue;
 
 use crate::error::ClientError;
-use crate::signing::statements::Signer;
+
+const PASS_S: i64 = 3_600;
 
 pub(crate) enum ReaderKey {
     Loaded(Box<SecretKey>),
@@ -38,8 +40,18 @@ impl Reader {
             ReaderKey::Loaded(key) => key.as_ref(),
             ReaderKey::File(path) => &secret::read_key(path)?,
         };
-        let signer = Signer { id: &self.agent, key };
-        *self.authorization.lock() = Some(signer.pass_header("Bearer", Typ::READ_PASS, cluster_id));
+        *self.authorization.lock() = Some(pass_header("Bearer", Typ::READ_PASS, cluster_id, (&self.agent, key)));
         Ok(())
     }
+}
+
+/// Signs a read pass or a draft pass, and returns the header `Authorization`. It has no origin, so no page can use it.
+pub(crate) fn pass_header(scheme: &str, typ: Typ, aud: Digest, (agent, key): (&AgentId, &SecretKey)) -> HeaderValue {
+    let iat = jiff::Timestamp::now().as_second();
+    let claims =
+        ReadPassClaims { aud, sub: agent.to_string(), iat, exp: iat.saturating_add(PASS_S), origin: String::new() };
+    let pass = jws::sign(typ, key, &claims).expect("the claims of a pass are JSON");
+    let mut header = HeaderValue::try_from(format!("{scheme} {pass}")).expect("a compact JWS is plain ASCII");
+    header.set_sensitive(true);
+    header
 }

@@ -48,8 +48,8 @@ impl Backdating {
         &self.spans
     }
 
-    /// Compares the entries up to `applied` with the last report, and then goes on with the `newest` one. Returns true
-    /// if the spans have changed.
+    /// Compares the entries up to `applied` with the last report, and then goes on with the `newest` one. Without one, this
+    /// node's clock may be wrong, so the last report is dropped too. Returns true if the spans have changed.
     pub(crate) fn check(
         &mut self,
         archive: &dyn Archive,
@@ -62,7 +62,7 @@ impl Backdating {
         {
             has_changed = self.compare(report, first, query::core(archive)?.time);
         }
-        self.report = newest.filter(|newest| newest.index <= applied).or(self.report);
+        self.report = newest.and_then(|newest| Some(newest).filter(|it| it.index <= applied).or(self.report));
         Ok(has_changed)
     }
 

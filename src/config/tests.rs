@@ -87,7 +87,11 @@ fn every_key_of_the_example_is_explained() {
 /// A configuration that was written for the newest release means the same with this one.
 #[test]
 fn the_examples_show_the_defaults() {
-    let least = parse(LEAST, &[]).unwrap();
+    let (least, newest) = (parse(LEAST, &[]).unwrap(), parse(EXAMPLE, &[]).unwrap().api);
+    assert_eq!(
+        (newest.plain_http, newest.open_reads, newest.refusals_per_minute),
+        (false, false, least.api.refusals_per_minute)
+    );
     for example in [include_str!("../../tests/data/released/cc88a75/node.example.toml"), EXAMPLE] {
         let example = parse(example, &[]).unwrap();
         assert_eq!(example.cluster.genesis, least.cluster.genesis);
@@ -98,6 +102,9 @@ fn the_examples_show_the_defaults() {
             key: None,
             reads_per_minute: None,
             writes_per_minute: None,
+            // The released example has other values for these.
+            plain_http: false,
+            open_reads: false,
             refusals_per_minute: least.api.refusals_per_minute,
             ..example.api
         };
@@ -205,7 +212,7 @@ fn every_limit_is_checked_and_named_in_the_error() {
 }
 
 const RAFT_KEYS: &str = "unknown key; expected one of heartbeat_ms, election_timeout_ms_min, \
-    election_timeout_ms_max, replication_timeout_ms, snapshot_every, log_kept, \
+    election_timeout_ms_max, replication_timeout_ms, snapshot_every, log_kept, log_kept_mib, \
     snapshot_timeout_ms, clock_tolerance_ms, submit_deadline_ms, read_deadline_ms, proposals_max, \
     transfer_lag_max, promote_lag_max";
 

@@ -78,6 +78,7 @@ const LOST_AND_FOUND: &str = "lost+found";
 
 /// An administrator's key, in the operator's folder.
 pub const ADMINISTRATOR_KEY: &str = "administrator.pem";
+pub const REGISTRAR_KEY_FILE: &str = "registrar.pem";
 
 /// The key files of this many administrators.
 pub fn administrator_keys(operator: &Path, count: u64) -> Vec<PathBuf> {
@@ -270,7 +271,7 @@ impl ClusterFolder {
     }
 
     pub fn registrar_key(&self) -> PathBuf {
-        self.operator().join("registrar.pem")
+        self.operator().join(REGISTRAR_KEY_FILE)
     }
 
     /// The first key of the person who votes in a browser in a trial cluster.

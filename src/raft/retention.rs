@@ -12,6 +12,7 @@ use tokio::sync::watch;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
+use crate::apply::applier::AppliedVolume;
 use crate::apply::state::Core;
 use crate::snapshot::{ENTRIES_HELD_MAX, Snapshots};
 
@@ -19,22 +20,6 @@ use crate::snapshot::{ENTRIES_HELD_MAX, Snapshots};
 const RETRY: Duration = Duration::from_secs(2);
 /// A log that has reached its limit in bytes loses the oldest of so many parts.
 const PARTS: u8 = 8;
-
-/// The size of the entries that this process has applied, up to an index.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct AppliedVolume {
-    index: u64,
-    bytes: u64,
-}
-
-impl AppliedVolume {
-    /// Returns true for each further MiB.
-    pub(crate) const fn add(&mut self, index: u64, bytes: u64) -> bool {
-        let before = self.bytes;
-        *self = Self { index, bytes: before + bytes };
-        self.bytes >> 20 > before >> 20
-    }
-}
 
 /// Decides which entries stay in the log for other nodes. [`RaftNode::purge_log`](crate::RaftNode::purge_log), a nearly
 /// full disk and the limit of a million entries come first.

@@ -33,5 +33,5 @@ with raises(Unencrypted, "AEGIS_PLAIN_HTTP=node.invalid"):
 with raises(Unencrypted, "node.invalid"):
     Client(f"{endpoints},http://node.invalid:8003", "a1", keys[0]).get("/status")
 with raises(Unencrypted, "node.invalid"):
-    Drafts("http://node.invalid:8003", "a1", keys[0], genesis=genesis).list()
+    Drafts("http://node.invalid:8003", "a1", keys[0], genesis=genesis).all()
 Client("http://node.invalid:8003", token="secret", plain_http=["node.invalid"])

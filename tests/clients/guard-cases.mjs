@@ -35,9 +35,15 @@ const GUARDS = {
   async proxy(terms, given) {
     const lines = Object.entries(terms).map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
     const command = JSON.stringify([process.execPath, here('logging-server.mjs')]);
-    writeFileSync(`${dev}/case.toml`, ['server = "bank"', `command = ${command}`, '[tools.pay]', ...lines].join('\n'));
+    // The server's schema names no arguments.
+    const isSpelt = !terms.secret?.includes('tokn');
+    writeFileSync(`${dev}/case.toml`, ['server = "bank"', `command = ${command}`, `accept_unchecked_secrets = ${isSpelt}`, '[tools.pay]', ...lines].join('\n'));
     const options = `--endpoint ${endpoint} --agent demo-1 --allow-public --accept-fewer-nodes --wait 1s`.split(' ');
-    const { client } = await connect(aegis, ['proxy', '--policy', `${dev}/case.toml`, '--key', `${dev}/demo-1.pem`, ...options]);
+    const words = ['proxy', '--policy', `${dev}/case.toml`, '--key', `${dev}/demo-1.pem`, ...options];
+    if (!isSpelt) {
+      return promisify(execFile)(aegis, ['mcp', ...words]).then(assert.fail, (error) => error.stderr);
+    }
+    const { client } = await connect(aegis, words);
     const warnings = client.transport.stderr.toArray();
     const { content } = await client.callTool({ name: 'pay', arguments: given });
     await client.close();

@@ -19,7 +19,7 @@ const answer = async (id, verb = 'approve') => {
   await ann.wait(id, 60);
 };
 const paid = [];
-const terms = { tool: 'pay', of: 'demo-2', need: 1, secret: ['token'], acceptFewerNodes: true };
+const terms = { tool: 'pay', of: 'demo-2', need: 1, secretIfPresent: ['token'], acceptFewerNodes: true };
 assert.throws(() => requiresApproval(bot, { ...terms, acceptFewerNodes: false }, assert.fail), /1 more nodes/);
 const pay = requiresApproval(bot, { ...terms, waitS: 0 }, ({ to }) => paid.push(to));
 

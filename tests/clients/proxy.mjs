@@ -34,7 +34,7 @@ const relay = createServer(async (request, response) => {
 }).listen(0, '127.0.0.1');
 await once(relay, 'listening');
 
-const RULES = 'server = "bank"\n[tools.look]\nallow = true\n[tools.pay]\nof = ["demo-2"]\nsecret = ["/token"]\n';
+const RULES = 'server = "bank"\naccept_unchecked_secrets = true\n[tools.look]\nallow = true\n[tools.pay]\nof = ["demo-2"]\nsecret = ["/token"]\n';
 writeFileSync(`${folder}/bank.toml`, `command = ${JSON.stringify([process.execPath, bank])}\n${RULES}`);
 const identity = ['--endpoint', `http://127.0.0.1:${relay.address().port}`, '--agent', 'demo-1', '--key', `${dev}/demo-1.pem`];
 const options = (policy, wait) => ['proxy', '--policy', `${folder}/${policy}`, ...identity, '--wait', wait];

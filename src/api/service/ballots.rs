@@ -48,6 +48,13 @@ fn verify(
     Ok(ballot)
 }
 
+/// Returns true if a ballot would be its voter's first in a round. This verifies no signature.
+pub(super) fn is_first(backend: &dyn Backend, archive: &dyn Archive, ballot: &ReceivedBallot) -> Result<bool, Problem> {
+    let now = query::core(archive)?.time.max(backend.now());
+    let (checked, reason) = (ballot.signed.ballot(), ballot.justification.as_deref());
+    Ok(query::is_first_ballot(archive, backend.genesis(), checked, reason, now)?)
+}
+
 /// Returns true if the cluster has a committee, and a vote has not ended by this node's clock, whatever the leader says.
 pub(crate) fn is_open_by_own_clock(
     backend: &dyn Backend,
@@ -64,7 +71,7 @@ impl Service {
         identity: &CallerIdentity,
         ballot: ReceivedBallot,
     ) -> Result<(LogIndex, CastReceipt), Problem> {
-        let _turn = self.write_turn(identity, 1).await?;
+        let _turn = self.write_turn(identity, 1, Some(&ballot)).await?;
         let signer = signer(&ballot);
         let ballot = if ballot.signed.is_encrypted() {
             let mut checked = self.check_signatures(identity, vec![Ok(ballot)]).await?;
@@ -105,11 +112,9 @@ impl Service {
         let view = self.backend.view(Consistency::Linearizable).await?;
         let backend = Arc::clone(&self.backend);
         let sift = move |archive: &dyn Archive| {
-            let now = query::core(archive)?.time.max(backend.now());
             for item in &mut ballots {
                 let Ok(ballot) = item else { continue };
-                let (checked, reason) = (ballot.signed.ballot(), ballot.justification.as_deref());
-                if !query::is_first_ballot(archive, backend.genesis(), checked, reason, now)? {
+                if !is_first(&*backend, archive, ballot)? {
                     *item = Err(exceeded.into());
                 }
             }
@@ -146,7 +151,7 @@ impl Service {
         identity: &CallerIdentity,
         ballots: Vec<Result<ReceivedBallot, Problem>>,
     ) -> Result<(Option<LogIndex>, Vec<Result<CastReceipt, Problem>>), Problem> {
-        let _turn = self.write_turn(identity, ballots.len()).await?;
+        let _turn = self.write_turn(identity, ballots.len(), ballots.iter().flatten().next()).await?;
         let mut ballots = self.check_signatures(identity, ballots).await?;
         if let Err(exceeded) = self.rates.admit_write(identity) {
             ballots = self.only_first_ballots(identity, ballots, exceeded).await?;

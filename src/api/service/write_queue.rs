@@ -48,14 +48,16 @@ impl WriteQueue {
         }
     }
 
-    /// Waits for the turn of a write with so many items. A refusal comes at once.
+    /// Returns true for a few writes of a caller with a lasting backlog.
+    pub(super) fn tells_to_slow_down(&self, caller: &Holder) -> bool {
+        let backlog = self.turns.backlog(caller);
+        backlog.is_some_and(|it| it.tasks >= BACKLOG_MAX && it.since.elapsed() >= BURST_MAX)
+            && self.refusals.admit(caller, Instant::now().into_std()).is_ok()
+    }
+
+    /// Waits for the turn of a write with so many items. Fails at once if the queue is full.
     pub(super) async fn wait(&self, caller: Holder, items: usize) -> Result<WriteTurn, Overloaded> {
         let place = self.places.take_one(vec![caller.clone()]).ok_or(Overloaded)?;
-        let backlog = self.turns.backlog(&caller);
-        let is_overloaded = backlog.is_some_and(|it| it.tasks >= BACKLOG_MAX && it.since.elapsed() >= BURST_MAX);
-        if is_overloaded && self.refusals.admit(&caller, Instant::now().into_std()).is_ok() {
-            return Err(Overloaded);
-        }
         Ok(WriteTurn { _turn: self.turns.wait_as(caller, items.div_ceil(ITEMS_PER_WRITE)).await, _place: place })
     }
 }
@@ -87,8 +89,13 @@ mod tests {
 
     async fn send(queue: &WriteQueue, host: u8, count: usize, items: usize) -> Writes<'_> {
         let mut writes = Writes::default();
+        let caller = Holder::at([192, 0, 2, host].into());
         for _ in 0..count {
-            let mut write = unconstrained(queue.wait(Holder::at([192, 0, 2, host].into()), items)).boxed();
+            if queue.tells_to_slow_down(&caller) {
+                writes.refused += 1;
+                continue;
+            }
+            let mut write = unconstrained(queue.wait(caller.clone(), items)).boxed();
             match futures::poll!(&mut write) {
                 Poll::Ready(Ok(turn)) => writes.running.push(turn),
                 Poll::Ready(Err(Overloaded)) => writes.refused += 1,

@@ -187,7 +187,7 @@ async fn only_the_agent_or_an_administrator_replaces_a_key() {
     assert_eq!(agent["retired_kids"], json!(retired));
     let scores = ["reputation", "behaviour", "accuracy"].map(|score| agent[score].as_f64());
     assert_eq!(scores, [Some(1.0); 3]);
-    world.admin("/agents/nobody/keys", &json!({"public_key": jwk(12)})).await.problem(404, "unknown_agent");
+    world.replace_key(&id(99), 12).await.problem(404, "unknown_agent");
 }
 
 #[tokio::test]
@@ -346,13 +346,13 @@ async fn an_agent_can_sign_with_any_of_its_valid_keys() {
         world.post("/votes").json(&vote).send().await
     };
     vote("for").await.problem(401, "bad_signature");
-    let more = json!({"key": jwk(PHONE)});
-    world.admin("/agents/a1/keys/more", &more).await.done();
+    world.admin("/agents/a1/keys/more", &json!({"key": jwk(PHONE)})).await.problem(401, "signature_required");
+    world.add_key(&id(1), PHONE).await.done();
     vote("for").await.ok(201);
     let kid = secret(PHONE).public().kid();
     assert_eq!(world.read("/agents/a1").await["more_kids"], json!([kid]));
-    let end = json!({"kid": kid});
-    world.admin("/agents/a1/keys/end", &end).await.done();
+    world.admin("/agents/a1/keys/end", &json!({"kid": kid})).await.problem(401, "signature_required");
+    world.end_key(&id(1), PHONE).send().await.done();
     vote("against").await.problem(401, "bad_signature");
     assert_eq!(world.read("/agents/a1").await["retired_kids"], json!([kid]));
 }

@@ -155,7 +155,7 @@ async fn acts_need_a_signature_in_clusters_with_a_committee() {
 #[tokio::test]
 async fn results_show_how_ranked_options_were_counted() {
     let world = ApiWorld::with_agents(3).await;
-    let extra = json!({"method": "ranked_choice", "options": ["tea", "coffee", "water"], "open": true});
+    let extra = json!({"method": "ranked_choice", "options": ["tea", "coffee", "water"], "open": true, "metadata": {"aegis": {"tie": "by_id"}}});
     let proposal = world.propose_with(extra).await;
     for (n, ranking) in [(1, json!(["tea", "water"])), (2, json!(["coffee"])), (3, json!(["water", "tea"]))] {
         let mut claims = world.vote(n, &proposal, "for").await;

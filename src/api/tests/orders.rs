@@ -373,7 +373,7 @@ async fn a_report_must_match_its_statement() {
 }
 
 #[tokio::test]
-async fn without_a_committee_a_token_is_enough() {
+async fn without_a_committee_a_token_is_enough_except_for_keys() {
     let world = ApiWorld::with_agents(4).await;
     for given in [TestOrder::removal(), TestOrder::report()] {
         let reply = given.by(&world, "administrator", ADMINISTRATOR).await;
@@ -381,6 +381,6 @@ async fn without_a_committee_a_token_is_enough() {
         assert!(detail.contains("`signature`"), "{detail}");
         given.unsigned(&world, ADMIN).await;
     }
-    TestOrder::new_key().unsigned(&world, ADMIN).await.ok(201);
+    TestOrder::new_key().unsigned(&world, ADMIN).await.problem(401, "signature_required");
     assert_eq!(world.read("/agents/a2").await["status"], "removed");
 }

@@ -88,7 +88,7 @@ async fn another_caller_writes_while_the_excess_of_one_waits() {
         answer.ok(201);
     }
     let votes = world.read(&format!("/proposals/{proposal}/votes")).await;
-    assert_eq!(votes["votes"][1]["agent_id"], "a8", "{votes}");
+    assert_eq!(votes["votes"][1]["voter"], "a8", "{votes}");
 }
 
 #[tokio::test]
@@ -359,8 +359,7 @@ async fn a_replaced_key_is_valid_at_once() {
     let world = ApiWorld::with_agents(2).await;
     let proposals = [world.propose().await, world.propose().await, world.propose().await];
     world.cast(1, &proposals[0], "for").await;
-    let body = json!({"public_key": jwk(50)});
-    world.admin("/agents/a1/keys", &body).await.ok(201);
+    world.replace_key(&id(1), 50).await.ok(201);
     let claims = world.vote(1, &proposals[1], "for").await;
     let old = world.post("/votes").json(&ballot(1, &claims)).send().await;
     old.problem(401, "bad_signature");

@@ -472,7 +472,7 @@ mod tests {
         );
         assert_eq!(settings("--method budget --options a=1,b=2 --budget 2 --complete"), json!({"complete": true}));
         assert_eq!(settings("--threshold 4/5"), json!({"threshold": "4/5"}));
-        assert_eq!(settings("--method approval --options a,b --seats 1 --tie by-id"), Value::Null);
+        assert_eq!(settings("--method approval --options a,b --seats 1 --tie by-id"), json!({"tie": "by_id"}));
     }
 
     #[test]

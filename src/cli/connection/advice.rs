@@ -226,7 +226,12 @@ mod tests {
         for (status, code, exit, advice) in [
             (404, "unknown_vote", Exit::NotFound, None),
             (409, "already_voted", Exit::Failed, None),
-            (401, "unauthenticated", Exit::Failed, Some("give a token with --token-file or AEGIS_TOKEN_FILE")),
+            (
+                409,
+                "not_open",
+                Exit::Failed,
+                Some("`aegis proposal open ID` opens voting, and so does --open of `aegis propose`"),
+            ),
         ] {
             let problem = ProblemDocument {
                 status,

@@ -11,6 +11,7 @@ use aegis_explain::time::parse_moment;
 use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
 use aegis_ledger::{ACT_LIST_MAX, AgentId, Category, Ordered, PowerSource, Ppb, Report, Standing, WEIGHT_MAX};
+use aegis_offline::folder::REGISTRAR_KEY_FILE;
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value, json};
 
@@ -116,7 +117,8 @@ pub(crate) struct RegisterArgs {
     /// The agent's private key, which is not sent (PKCS#8 PEM, mode 0600)
     #[arg(long, value_name = "FILE")]
     key: PathBuf,
-    /// The registrar's private key, which is not sent; without it the agent is not attested
+    /// The registrar's private key, which attests the agent, and is not sent; with a committee by default registrar.pem beside
+    /// the token file
     #[arg(long, value_name = "FILE", env = REGISTRAR_KEY)]
     registrar_key: Option<PathBuf>,
 }
@@ -290,7 +292,10 @@ async fn register(context: &mut Context<'_>, client: &Client, args: &RegisterArg
         agent_type: args.kind.into(),
         weight: args.weight,
     };
-    let body = match &args.registrar_key {
+    let needs_key = args.registrar_key.is_none() && client.has_committee(&client.genesis().await?).await?;
+    let beside = context.global.token_file.as_deref().map(|token| secret::parent(token).join(REGISTRAR_KEY_FILE));
+    let registrar_key = args.registrar_key.clone().or(beside.filter(|file| needs_key && file.exists()));
+    let body = match &registrar_key {
         Some(path) => {
             let registrar = secret::read_key(path).map_err(Failure::failed)?;
             agent.attested(client.cluster_id().await?, &registrar, &key)
@@ -298,8 +303,8 @@ async fn register(context: &mut Context<'_>, client: &Client, args: &RegisterArg
         None => agent.unattested(key.public().into()),
     };
     let receipt = client.register(&body).await?;
-    if args.registrar_key.is_none() {
-        warn_unattested(context, client, &receipt).await?;
+    if needs_key && registrar_key.is_none() {
+        warn_unattested(context, &receipt);
     }
     if args.weight > 1 {
         tell_if_heads_count(context, client, &receipt).await?;
@@ -329,10 +334,7 @@ async fn tell_if_heads_count(
 
 /// Warns if a new agent cannot vote because it is not attested. Without the warning, people would notice only when its
 /// first ballot is refused.
-async fn warn_unattested(context: &mut Context<'_>, client: &Client, agent: &AgentRegistered) -> Result<(), Failure> {
-    if !client.has_committee(&client.genesis().await?).await? {
-        return Ok(());
-    }
+fn warn_unattested(context: &mut Context<'_>, agent: &AgentRegistered) {
     let (id, kid) = (&agent.agent_id, agent.kid);
     context.console.note(format_args!(
         "{id} cannot vote yet: in a cluster with a committee, only agents that the registrar has attested vote.\n\
@@ -340,7 +342,6 @@ async fn warn_unattested(context: &mut Context<'_>, client: &Client, agent: &Age
          aegis agent add-key {id} --new-key FILE --registrar-key FILE\n  \
          aegis agent revoke-key {id} {kid} --registrar-key FILE"
     ));
-    Ok(())
 }
 
 pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {

@@ -43,7 +43,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SnapshotCommand) ->
             let summary = context.console.counting("checking:", |progress| snapshot_summary(file, progress))?;
             show(context, file, &summary)
         }
-        SnapshotCommand::Restore(args) => in_place::run(context, args),
+        SnapshotCommand::Restore(args) => in_place::run(context, args).await,
     }
 }
 

@@ -3,7 +3,7 @@
 use aegis_crypto::SeatCount;
 
 const THREE_SEATS: &str = "\nThree seats recount and certify each result, also after one has crashed. You need a fourth machine \
-    against a node\nthat lies or was set back, and for secret votes and signers.";
+    against a node\nthat lies or was set back, and for secret votes.";
 
 pub(super) fn tolerance(seats: SeatCount) -> String {
     let (count, faults, quorum) = (seats.count(), seats.faults_max(), seats.quorum());

@@ -50,7 +50,9 @@ fn every_released_command_has_its_options_and_their_values() {
         for option in options {
             let (flag, value) = option.split_once(' ').unwrap_or((&option, ""));
             let found = command.get_arguments().find(|it| match flag.strip_prefix("--") {
-                Some(long) => it.get_long() == Some(long),
+                Some(long) => {
+                    it.get_long().into_iter().chain(it.get_all_aliases().unwrap_or_default()).any(|it| it == long)
+                }
                 None => it.get_short() == flag.chars().last(),
             });
             let is_kept = found.is_some_and(|it| match value {

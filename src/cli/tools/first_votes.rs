@@ -86,7 +86,8 @@ fn votes() -> [(Value, [BallotAnswer; 3]); 2] {
                 "method": "ranked_choice",
                 "options": ["courtyard", "north-gate", "behind-the-laundry", "car-park"],
                 "content": {"alternatives": ["Courtyard", "North gate", "Behind the laundry", "Car park"]},
-                "metadata": {"aegis": {"tie": "undecided"}},
+                // The newcomer's first vote should have a winner.
+                "metadata": {"aegis": {"tie": "by_id"}},
             }),
             [
                 ranking(["courtyard", "north-gate"]),

@@ -23,6 +23,7 @@ use uuid::Uuid;
 use crate::answer::Answer;
 use crate::error::ClientError;
 use crate::nodes::{Client, WriteName};
+use crate::reader::pass_header;
 use crate::signing::statements::{Signer, signed_document};
 use crate::signing::submit::canonical;
 
@@ -207,7 +208,9 @@ impl DraftClient<'_> {
 
     /// Each request gets a new pass, so none expires in a program that runs for long.
     fn authorized(&self) -> Client {
-        let pass = self.signer.map(|(cluster, agent)| agent.pass_header(drafts::PASS_SCHEME, Typ::DRAFT_PASS, cluster));
+        let pass = self
+            .signer
+            .map(|(cluster, agent)| pass_header(drafts::PASS_SCHEME, Typ::DRAFT_PASS, cluster, (agent.id, agent.key)));
         self.client.authorized_by(pass)
     }
 

@@ -5,17 +5,12 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use aegis_answers::agents::AgentRegistration;
 use aegis_answers::proposals::BallotForm;
 use aegis_answers::votes::Vote;
-use aegis_crypto::claims::{
-    AgentType, CommandClaims, OverrideClaims, ProposalClaims, ReadPassClaims, RegistrationClaims, VoteClaims,
-};
+use aegis_crypto::claims::{AgentType, CommandClaims, OverrideClaims, ProposalClaims, RegistrationClaims, VoteClaims};
 use aegis_crypto::{Digest, Jwk, NumberText, SecretKey, Typ, jws};
 use aegis_ledger::{AgentId, BallotAnswer, Choice, Name, Ordered, Principal};
-use http::HeaderValue;
 use serde::Serialize;
 use serde_json::value::RawValue;
 use uuid::Uuid;
-
-const PASS_S: i64 = 3_600;
 
 /// What a voter adds to a ballot form.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,22 +95,6 @@ impl Signer<'_> {
             exp: None,
         };
         sign(Typ::PROPOSAL, self.key, &claims)
-    }
-
-    /// Signs a read pass or a draft pass, and returns the header `Authorization`. It has no origin, so no page can use it.
-    pub(crate) fn pass_header(&self, scheme: &str, typ: Typ, cluster_id: Digest) -> HeaderValue {
-        let iat = now_s();
-        let claims = ReadPassClaims {
-            aud: cluster_id,
-            sub: self.id.to_string(),
-            iat,
-            exp: iat.saturating_add(PASS_S),
-            origin: String::new(),
-        };
-        let header = format!("{scheme} {}", sign(typ, self.key, &claims));
-        let mut header = HeaderValue::try_from(header).expect("a compact JWS is plain ASCII");
-        header.set_sensitive(true);
-        header
     }
 }
 

@@ -13,7 +13,7 @@ use aegis_drafts::{
 };
 use aegis_ledger::{
     Archive, ArchiveError, ErasureGround, ErasureRecord, ErasureState, ErasureSubject, LedgerTime, LogIndex, Principal,
-    Record as _, ScanOrder, Table,
+    Record as _, RetentionRecord, ScanOrder, Table,
 };
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -35,6 +35,7 @@ pub(super) struct NetworkState {
     pub(super) now_ms: u64,
     pub(super) calls: usize,
     pub(super) orders: Vec<ErasureRecord>,
+    pub(super) retention: Option<RetentionRecord>,
 }
 
 pub(super) type Network = Arc<Mutex<NetworkState>>;
@@ -45,12 +46,12 @@ struct NetworkPort {
     erasures: Arc<Notify>,
 }
 
-/// A ledger that has only orders to erase texts.
-struct OrderTable(Vec<ErasureRecord>);
+/// A ledger that has only orders to erase texts, and a rule of retention.
+struct OrderTable(Vec<ErasureRecord>, Option<Vec<u8>>);
 
 impl Archive for OrderTable {
-    fn get(&self, _: Table, _: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-        Ok(None)
+    fn get(&self, table: Table, _: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
+        Ok(self.1.clone().filter(|_| table == Table::Retention))
     }
 
     fn scan(
@@ -91,7 +92,8 @@ impl DraftCluster for NetworkPort {
     }
 
     fn tables(&self) -> Box<dyn Archive> {
-        Box::new(OrderTable(self.network.lock().unwrap().orders.clone()))
+        let network = self.network.lock().unwrap();
+        Box::new(OrderTable(network.orders.clone(), network.retention.as_ref().map(RetentionRecord::encode)))
     }
 
     fn erasures_changed(&self) -> BoxFuture<'_, ()> {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use aegis_drafts::{DraftChange, DraftState, Thread};
-use aegis_ledger::{ErasureSubject, ProposalNo};
+use aegis_ledger::{Category, ErasureSubject, LedgerTime, Ordinal, Principal, ProposalNo, RetentionRecord};
 
 use super::network::*;
 use crate::ObjectKey;
@@ -139,11 +139,21 @@ async fn erased_comments_leave_all_files_even_if_they_arrive_after_the_order() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_the_leader_deletes_idle_drafts() {
+async fn only_the_leader_deletes_idle_drafts_and_only_by_a_rule() {
     let (network, nodes) = start::<2>();
     let ([one, two], idle, edited) = (&nodes, key("idle"), key("edited"));
     one.create(&idle, "oak").await;
     one.create(&edited, "oak").await;
+    let leader = network.lock().unwrap().leader.replace(1);
+    network.lock().unwrap().now_ms = 9_000 * DAY_MS;
+    seconds(120).await;
+    assert!(one.text(&idle).await.is_some());
+
+    let (by, at) = (Principal::Administrator, LedgerTime(0));
+    let rule =
+        RetentionRecord { space: None, category: Category::Standard, days: 7, by, at, next: Ordinal(1), next_at: at };
+    network.lock().unwrap().retention = Some(rule);
+    network.lock().unwrap().leader = leader;
     network.lock().unwrap().cut_off = vec![2];
     network.lock().unwrap().now_ms = 179 * DAY_MS;
     one.replace(&edited, "oak", "elm").await.unwrap();

@@ -19,7 +19,6 @@ use crate::log::disk::{AppliedState, read_applied};
 use crate::machine::{self, AppliedCommand, Committed, Machine, MachineError, Position};
 use crate::observer::Observer;
 use crate::record::{self, EntryRecordError};
-use crate::retention::AppliedVolume;
 use crate::snapshot::Snapshots;
 use crate::types::{LogId, RaftCommand, RaftEntry, Types};
 
@@ -32,6 +31,22 @@ pub(crate) type ApplierItem = (RaftEntry, Option<ApplyResponder<Types>>);
 const BRIEF_ENTRIES_MAX: usize = 4;
 /// The machine prepares entries together until they have this size.
 const PREPARED_BYTES: usize = 2 << 20;
+
+/// The size of the entries that this process has applied, up to an index.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct AppliedVolume {
+    pub(crate) index: u64,
+    pub(crate) bytes: u64,
+}
+
+impl AppliedVolume {
+    /// Returns true for each further MiB.
+    const fn add(&mut self, index: u64, bytes: u64) -> bool {
+        let before = self.bytes;
+        *self = Self { index, bytes: before + bytes };
+        self.bytes >> 20 > before >> 20
+    }
+}
 
 /// Owns the state machine, and applies entries to it.
 pub(crate) struct Applier {

@@ -19,13 +19,13 @@ use openraft::type_config::alias::{SnapshotMetaOf, SnapshotOf};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::spawn_blocking;
 
+use crate::apply::applier::AppliedVolume;
 use crate::apply::applier::{Applier, ApplierItem};
 use crate::apply::roster::Roster;
 use crate::log::commits::UrgentCommits;
 use crate::log::disk::read_applied;
 use crate::machine::{Committed, Machine};
 use crate::observer::Observer;
-use crate::retention::AppliedVolume;
 use crate::snapshot::{SnapshotBuilder, SnapshotData, Snapshots};
 use crate::types::{LogId, StoredMembership, Types};
 

@@ -16,8 +16,8 @@ use crate::world::{Exit, ProcessId};
 pub(crate) const WAITING_TIME: Duration = Duration::from_secs(8 * 86_400);
 /// Only the erased proposal and one of the club have this word.
 const WORD: &str = "Xylophone9f27";
-const DELETE_CLUB: &str = "space delete club";
-const EXPORT: [&str; 2] = ["space export default --dir export", "space record-export default --dir export"];
+const DELETE_CLUB: &str = "space delete club --yes";
+const EXPORT: [&str; 2] = ["space export default --dir export", "space record-export default --dir export --yes"];
 
 #[derive(Default)]
 pub(crate) struct Deletions {

@@ -107,7 +107,7 @@ await page.getByText('Too soon').waitFor();
 
 const summer = new Date(Date.now() + 100 * 86_400_000);
 const [tie, budget, later] = await Promise.all([
-  propose('Drinks', '--method', 'ranked_choice', '--options', 'Tea,Cocoa', ...between(ben, cem)),
+  propose('Drinks', '--method', 'ranked_choice', '--options', 'Tea,Cocoa', '--tie', 'by-id', ...between(ben, cem)),
   propose('The yard', '--method', 'budget', '--options', 'Trees=1500,Bench=900,Pond=2800', '--budget', '3000', ...between(ben, dara, eve)),
   propose('Summer party', '--opens', summer.toISOString()),
 ]);

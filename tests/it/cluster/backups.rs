@@ -198,7 +198,7 @@ async fn a_program_that_saves_no_snapshot_makes_no_backup() {
         ("cat >/dev/null; printf %09000d 0", "is a message"),
         ("cat >/dev/null; seq -f 'sent part %g' 900", "is a message"),
         ("gzip | head -c 100", "too short for a snapshot"),
-        ("head -c 200; cat >/dev/null", "is not a complete snapshot"),
+        ("head -c 200; cat >/dev/null", "incomplete or damaged"),
         ("cat; exit 1", "sh failed"),
     ] {
         let failed = save().args(["--", "sh", "-c", program]).output().unwrap();
@@ -320,7 +320,7 @@ async fn interrupted_backups_do_not_fill_the_disk() {
     let saved = save(&cluster, &cluster.root(1), &folder).output().unwrap();
     assert!(saved.status.success(), "{}", stderr(&saved));
     let saved = names(&folder);
-    assert!(saved.len() == 3 && saved.iter().all(|name| name.starts_with("aegis-")), "{saved:?}");
+    assert!(saved.len() == 1 && saved.iter().all(|name| name.starts_with("aegis-")), "{saved:?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

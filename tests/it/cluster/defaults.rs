@@ -69,10 +69,19 @@ fn example(path: &str) -> String {
         Some("spaces") => "default",
         Some("votes") => "vote_1_1",
         Some("proposals" | "approvals") => "prop_1",
+        Some("erasures") => "erasure_1",
+        Some("meetings") => &Digest::ZERO.to_string(),
         _ if path.starts_with("/docs") => "index.css",
         _ => "1",
     };
-    path.split('/').map(|part| if part.starts_with('{') { id } else { part }).collect::<Vec<_>>().join("/")
+    let query = match path.trim_start_matches("/api/v1/consensus") {
+        "/analysis/tipped" => "?agents=a1",
+        "/audit/consistency" => "?from=1",
+        "/audit/proof" => "?entry=1",
+        "/search" => "?q=Zanz",
+        _ => "",
+    };
+    path.split('/').map(|part| if part.starts_with('{') { id } else { part }).collect::<Vec<_>>().join("/") + query
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -59,7 +59,8 @@ answered() { SHELL=/bin/bash script --quiet --return --command "aegis election c
 answered y '' | grep '"confirmed":true' >/dev/null
 exits 1 answered n '' >declined
 ! grep winner declined || fail 'a declined reading has a result'
-for unasked in --yes '| cat' '</dev/null'; do answered n "$unasked" | grep '"confirmed":false' >/dev/null; done
+answered n --yes | grep '"confirmed":false' >/dev/null
+for unasked in '| cat' '</dev/null'; do { answered y "$unasked" || true; } | grep -e --expect-ballots >/dev/null; done
 
 # A question that cannot be shown means no.
 REQUEST=$(as 1 aegis gate --need 1 --of demo-2 --detach ticket -- true)

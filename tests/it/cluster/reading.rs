@@ -42,7 +42,7 @@ fn propose(cluster: &Cluster, words: &[&str]) -> String {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_run_off_is_proposed_with_flags_and_shown_with_its_rounds() {
     let cluster = with_voters().await;
-    let words = ["--method", "ranked-choice", "--options", "tea,milk,water", "--period", "2h"];
+    let words = ["--method", "ranked-choice", "--options", "tea,milk,water", "--period", "2h", "--tie", "by-id"];
     let proposal = propose(&cluster, &words);
     for (n, answer) in [(1, "tea"), (2, "water>tea")] {
         let cast = vote(&cluster, n, &proposal, answer);

@@ -53,7 +53,7 @@ async fn without_a_quorum_clients_are_told_when_to_retry() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
+async fn a_ballot_waits_while_the_queue_is_full() {
     let mut cluster = Cluster::init(3);
     cluster.start_all_with(|command| {
         command.env("AEGIS__RAFT__PROPOSALS_MAX", "1").env("AEGIS__RAFT__SUBMIT_DEADLINE_MS", "15000");
@@ -63,7 +63,7 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     cluster.register(leader, 3).await;
     let ballot = cluster.propose(leader, "In a queue").await;
     cluster.metric_is(leader, "aegis_proposals_pending", 0.0).await;
-    let (held, refused) = (ballot.vote(1, "for"), ballot.vote(2, "for"));
+    let (held, waiting) = (ballot.vote(1, "for"), ballot.vote(2, "for"));
     // Nobody confirms the first ballot, so it fills the queue until somebody does.
     let followers: Vec<_> = cluster.ids().into_iter().filter(|id| *id != leader).collect();
     for follower in &followers {
@@ -71,10 +71,12 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     }
     let first = tokio::spawn(cluster.request(Method::POST, leader, "/votes").json(&held).send());
     cluster.metric_is(leader, "aegis_proposals_pending", 1.0).await;
-    let second = HttpAnswer::to(cluster.request(Method::POST, leader, "/votes").json(&refused)).await;
-    second.assert_retry(StatusCode::TOO_MANY_REQUESTS, "busy");
-    let failed = "aegis_proposals_failed_total{reason=\"busy\"}";
-    assert_eq!(cluster.metric(leader, failed).await, Some(1.0));
+    let second = tokio::spawn(cluster.request(Method::POST, leader, "/votes").json(&waiting).send());
+    eventually("both ballots are there", async || {
+        (cluster.metric(leader, "aegis_http_requests_in_flight").await? >= 3.0).then_some(())
+    })
+    .await;
+    assert_eq!(cluster.metric(leader, "aegis_proposals_pending").await, Some(1.0));
 
     for follower in &followers {
         cluster.signal(*follower, Signal::CONT);
@@ -84,7 +86,8 @@ async fn a_ballot_that_a_full_queue_refuses_at_once_is_accepted_later() {
     let first = first.await.unwrap().unwrap().status();
     assert!([StatusCode::CREATED, StatusCode::GATEWAY_TIMEOUT].contains(&first), "{first}");
     taken(&cluster, leader, &held).await;
-    taken(&cluster, leader, &refused).await;
+    assert_ne!(second.await.unwrap().unwrap().status(), StatusCode::TOO_MANY_REQUESTS);
+    taken(&cluster, leader, &waiting).await;
     cluster.metric_is(leader, "aegis_proposals_pending", 0.0).await;
     let results = cluster.results(leader, &ballot.proposal).await;
     assert_eq!(results["results"]["total_votes"], 2, "{results}");

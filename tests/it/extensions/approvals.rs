@@ -28,6 +28,7 @@ fn gate_of(four: &Four, need: &str, words: &[&str], gated: &[&str]) -> Command {
         .args(gated)
         .current_dir(four.path("."))
         .env("AEGIS_ENDPOINT", four.endpoints().join(","))
+        .env("AEGIS_ACCEPT_FEWER_NODES", "true")
         .env("SECRET", "is not passed on");
     command
 }

@@ -169,8 +169,7 @@ async fn a_club_elects_its_board() {
     assert_has(&results, &["rejected", "The quorum of 3 is reached", "four fifths are needed"]);
     club.verify(&motion, &["threshold at least four fifths"]);
 
-    // Without a setting, the ids break a tie as they always have.
-    let chair = club.propose("--method plurality --options zoe,adam", &[]);
+    let chair = club.propose("--method plurality --options zoe,adam --tie by-id", &[]);
     club.decide(&chair, [&["zoe"], &["adam"], &["zoe"], &["adam"]]);
     let tie = "tie adam and zoe are tied. By the rule for ties, adam wins.";
     club.verify(&chair, &["winner adam", tie]);

@@ -56,7 +56,7 @@ fn a_voter_sees_the_effect_and_only_a_person_is_asked(four: &Four, request: &str
 
     let gate = format!("exec aegis gate --detach t --need 1 --of b {AS_A} -- echo postgres://app:hunter2@db/app");
     let (has_asked, said) = at_terminal(four, &gate);
-    assert!(!has_asked && said.contains("--secret-env") && !Path::new(&four.path("t")).exists(), "{said}");
+    assert!(!has_asked && said.contains("with --env instead") && !Path::new(&four.path("t")).exists(), "{said}");
 }
 
 fn a_request_with_a_token_is_not_signed_by_its_requester(four: &Four) {

@@ -355,12 +355,22 @@ fn people_can_join_by_logging_in_at_a_provider() {
     let provider = ServerProcess::provider("good");
     fs::write(place.folder.path().join("secret"), "secret\n").unwrap();
     place.refused(
-        &["registrar", "serve", "--issuer", &provider.url, "--client-id", "aegis", "--client-secret", "secret"],
+        &[
+            "registrar",
+            "serve",
+            "--issuer",
+            &provider.url,
+            "--client-id",
+            "aegis",
+            "--client-secret",
+            "secret",
+            "--allow-anyone",
+        ],
         "chmod 600",
     );
     let chmod = Command::new("chmod").args(["600", "secret"]).current_dir(place.folder.path()).status();
     assert!(chmod.unwrap().success());
-    let registrar = place.registrar_with(&provider, &[]);
+    let registrar = place.registrar_with(&provider, &["--allow-anyone"]);
     let login = format!("{}/login", registrar.url);
     let invited = |folder: &Path| {
         let (page, status) = browse(folder, &login);
@@ -438,7 +448,7 @@ fn people_log_in_and_join_in_a_browser() {
     let place = EnrolmentSetup::new();
     secret::create(&place.folder.path().join("secret"), "secret\n").unwrap();
     let provider = ServerProcess::provider("good");
-    let registrar = place.registrar_with(&provider, &[]);
+    let registrar = place.registrar_with(&provider, &["--allow-anyone"]);
     let login = format!("{}/login", registrar.url);
     completes(&mut journey("login.mjs", &[&login]), &["Ann <b>"]);
 }
@@ -449,11 +459,14 @@ fn a_wrong_issuer_or_secret_is_reported_at_the_start() {
     secret::create(&place.folder.path().join("wrong"), "wrong\n").unwrap();
     let serve = |issuer: &str, said: &str| {
         let serve = ["registrar", "serve", "--listen", "127.0.0.1:0"];
-        let client = ["--client-id", "aegis", "--client-secret", "wrong"];
+        let client = ["--client-id", "aegis", "--client-secret", "wrong", "--allow-anyone"];
         place.refused(&[&serve[..], &["--issuer", issuer], &client].concat(), said);
     };
-    // This issuer is refused before any request is sent to it.
-    serve("https://accounts.google.com", "--allow-domain");
+    // Without a rule, an issuer is refused before any request is sent to it.
+    place.refused(
+        &["registrar", "serve", "--issuer", "https://issuer.invalid", "--client-id", "aegis"],
+        "--allow-anyone",
+    );
     for (kind, said) in [
         ("auth0", "Unauthorized"),
         ("keycloak", "Invalid client credentials"),
@@ -472,7 +485,7 @@ fn a_wrong_issuer_or_secret_is_reported_at_the_start() {
 fn every_error_page_offers_a_next_step() {
     let place = EnrolmentSetup::new();
     let provider = ServerProcess::provider("good");
-    let serve = ["--issuer", &provider.url, "--client-id", "aegis", "--client-secret", "secret"];
+    let serve = ["--issuer", &provider.url, "--client-id", "aegis", "--client-secret", "secret", "--allow-anyone"];
     secret::create(&place.folder.path().join("secret"), "secret").unwrap();
     let registrar = place.registrar(&serve);
     let browser = tempfile::tempdir().unwrap();
@@ -561,7 +574,7 @@ fn joining_writes_all_files_that_are_needed_to_vote() {
 fn an_invalid_id_token_leads_to_no_invitation() {
     let place = EnrolmentSetup::new();
     let provider = ServerProcess::provider("false");
-    let registrar = place.registrar(&["--issuer", &provider.url, "--client-id", "aegis"]);
+    let registrar = place.registrar(&["--issuer", &provider.url, "--client-id", "aegis", "--allow-anyone"]);
     // Begins a login and returns to the registrar with a made-up code, which tells the provider what to get wrong.
     let come_back = |fault: &str, times: usize| {
         let folder = tempfile::tempdir().unwrap();

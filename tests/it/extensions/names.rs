@@ -89,5 +89,5 @@ async fn an_election_is_not_imported_if_no_opinion_would_change_its_result() {
     ];
     let refused = String::from_utf8(cluster.cli(&import).stderr).unwrap();
     assert!(refused.contains("add --no-opinion-last"), "{refused}");
-    cluster.cli_ok(&[&import[..], &["--no-opinion-last"]].concat());
+    cluster.cli_ok(&[&import[..], &["--no-opinion-last", "--yes"]].concat());
 }

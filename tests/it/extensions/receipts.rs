@@ -318,10 +318,10 @@ async fn a_dishonest_node_cannot_make_a_command_run_or_run_twice() {
     assert_eq!((code, runs(&four)), (Some(7), 2), "{stderr}");
     assert_eq!(shown(&four, &id)["status"], "used");
     let nodes = format!("{liar},{same}");
-    let gate = Gate::begin(self::gate(&four, &[]).env("AEGIS_ENDPOINT", nodes));
-    gate.terminate();
-    let (_, stderr) = gate.end();
-    assert!(stderr.contains("name 2 different nodes"), "{stderr}");
+    let refused =
+        self::gate(&four, &[]).env("AEGIS_ENDPOINT", nodes).env_remove("AEGIS_ACCEPT_FEWER_NODES").output().unwrap();
+    let stderr = String::from_utf8(refused.stderr).unwrap();
+    assert!(refused.status.code() == Some(2) && stderr.contains("name 2 different nodes"), "{stderr}");
 
     // If no other node can be reached, nothing confirms that the approval was used.
     let nodes = format!("{},http://127.0.0.1:1", NodeLie::Uses.start_liar(&four));

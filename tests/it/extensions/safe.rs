@@ -108,7 +108,7 @@ impl Treasury {
     }
 
     fn replaces_a_call_that_reverts(&self) {
-        let too_much = self.signed(&printed(self.ask("--value 100eth")));
+        let too_much = self.signed(&printed(self.ask("--value 100eth --yes")));
         assert_ne!(self.send(&too_much), "executed");
         assert_fails(&self.ask("--value 1eth --replace 1"), 1, "already executed");
         let replacement = self.signed(&printed(self.ask("--value 0.5eth --data 0xc0ffee --replace 2")));

@@ -164,7 +164,7 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     assert!(told.contains("a1 votes secretly"), "{told}");
     assert!(told.contains("\ncode ") && told.contains(UNREVIEWED), "{told}");
     assert!(!told.contains("add --genesis"), "{told}");
-    let told = vote_after_a_challenge(&cluster, 2, &[&proposal, "against"]);
+    let told = vote_after_a_challenge(&cluster, 2, &[&proposal, "against", "--yes"]);
     assert!(told.contains("add --genesis"), "{told}");
     let codes = after(&told, "encrypted ballot: ").try_into().unwrap();
     let check = after(&told, "  aegis proposal ballot ")[0].to_owned();

@@ -96,16 +96,6 @@ verifies() {
 
 start 1 2 3
 mapfile -t commands < <(sed -n 's/^    aegis /aegis /p' "$page")
-for line in "${commands[@]:2:4}" "${own[@]:1}"; do run "$line"; done
-    crash 2 3
-    lose_disk 1 2 3
-    rm -r /secure/cluster alice.pem
-    start 1 2 3
-}
-
-start 1 2 3
-mapfile -t commands < <(plain_part | commands_in)
-check_certificates
 for line in "${commands[@]}"; do
     case $line in
     'aegis status' | 'aegis doctor')
@@ -117,7 +107,7 @@ for line in "${commands[@]}"; do
         aegis propose --open --title Door
         aegis token create --role reader --out cluster/operator/reader.token
         aegis space create choir
-        aegis space delete choir
+        aegis space delete choir --yes
         run "$line"
         rm /backup/erased-*
         [ "$(ls /backup)" = monday.aegis ] || fail 'the backup is not one file'

@@ -190,7 +190,7 @@ pub fn output_of(command: &mut Command) -> String {
 }
 
 /// Gives each node a loopback address of its own and the usual ports in all configurations. At 127.0.0.1, any other
-/// connection of this machine may use their ports.
+/// connection of this machine may use their ports. The cluster stays public, as the changelog describes.
 fn move_to_free_addresses(cluster: &Cluster) {
     for id in cluster.ids() {
         let file = cluster.node_dir(id).join("node.toml");
@@ -202,6 +202,6 @@ fn move_to_free_addresses(cluster: &Cluster) {
             let node = part.as_bytes()[3] - b'0' + 1;
             write!(moved, "{}:800{}", cluster.ip(node.into()), &part[4..]).unwrap();
         }
-        fs::write(file, moved).unwrap();
+        fs::write(file, moved.replace("[api]\n", "[api]\nopen_reads = true\n")).unwrap();
     }
 }

@@ -306,6 +306,30 @@ impl ApiWorld {
         body
     }
 
+    /// Gives an agent the key `n` too, with the administrator's signature.
+    pub async fn add_key(&self, agent: &AgentId, n: u32) -> ServerReply {
+        let act = acts::AddKey { agent: agent.clone(), key: secret(n).public().into(), attestation: None, proof: None };
+        self.by_administrator(&format!("/agents/{agent}/keys/more"), &Ordered::Act(act.into()), json!({"key": jwk(n)}))
+            .send()
+            .await
+    }
+
+    pub fn end_key(&self, agent: &AgentId, n: u32) -> TestRequest {
+        let kid = secret(n).public().kid();
+        let act = acts::EndKey { agent: agent.clone(), kid };
+        self.by_administrator(&format!("/agents/{agent}/keys/end"), &Ordered::Act(act.into()), json!({"kid": kid}))
+    }
+
+    pub async fn replace_key(&self, agent: &AgentId, n: u32) -> ServerReply {
+        let ordered = Ordered::ReplaceKey { agent: agent.clone(), key: secret(n).public().into() };
+        self.by_administrator(&format!("/agents/{agent}/keys"), &ordered, json!({"public_key": jwk(n)})).send().await
+    }
+
+    fn by_administrator(&self, path: &str, ordered: &Ordered, mut body: Value) -> TestRequest {
+        body["signature"] = sign_command(ADMINISTRATOR, &self.order("administrator", ordered)).into();
+        self.post(path).json(&body)
+    }
+
     pub async fn delegate(&self, from: u32, to: u32) {
         let act = acts::Delegate { scope: DelegationScope::All, to: id(to) };
         self.post("/delegations").json(&self.signed(from, act, json!({"to": id(to)}))).send().await.done();

@@ -22,6 +22,7 @@ use crate::operator::init::show_start;
 use crate::operator::taken_settings::{Succession, TakenSettings};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::runtime::block_on;
 
 struct ClusterRestore<'a> {
     args: &'a RestoreArgs,
@@ -60,7 +61,7 @@ pub(super) fn run(
         sources.old.warnings.push(warning.to_owned());
     }
     let is_local = args.own.through.is_none();
-    let is_copy = !args.dry_run && sources.spare_working(context, folder, &members)?;
+    let is_copy = !args.dry_run && block_on(sources.spare_working(context, folder, &members))?;
     let are_elsewhere = !keeps_nodes && !successors.nodes.iter().all(NodePlan::listens_on_loopback);
     if is_local && are_elsewhere && args.new.hosts.is_empty() && !args.dry_run {
         return Err(Failure::say(Exit::Usage, "the nodes are on other machines; nothing was changed")

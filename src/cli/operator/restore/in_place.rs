@@ -34,7 +34,7 @@ pub(crate) struct InPlaceArgs {
     sources: SourceArgs,
 }
 
-pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
     // A wrong configuration is reported after a damaged file, which has an exit code of its own.
     let first = ConfiguredNode::load(&args.to[0]).ok();
     let scratch =
@@ -46,7 +46,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
     let mut sources = RestoreSources::new(&mut context.console, inventory, backup, &args.sources, OldNodes::default())?;
     let plan = match &args.plan {
         Some(file) => read_plan(file, &nodes).map_err(Failure::failed)?,
-        None => make_plan(context, args, &nodes, &mut sources)?,
+        None => make_plan(context, args, &nodes, &mut sources).await?,
     };
     let mut warnings = [weaker_settings(&sources.old, &nodes), sources.old.warnings.clone()].concat();
     let (data, mut restored) = (PlannedData { plan: &plan, files: sources.files() }, plan.result.clone());
@@ -116,7 +116,7 @@ fn read_plan(file: &Path, nodes: &[ConfiguredNode]) -> anyhow::Result<RestorePla
     Ok(plan)
 }
 
-fn make_plan(
+async fn make_plan(
     context: &mut Context<'_>,
     args: &InPlaceArgs,
     nodes: &[ConfiguredNode],
@@ -155,7 +155,10 @@ fn make_plan(
                 .to_owned(),
         );
     }
-    let is_copy = folders.first().map_or(Ok(false), |folder| sources.spare_working(context, folder, &members))?;
+    let is_copy = match folders.first() {
+        Some(folder) => sources.spare_working(context, folder, &members).await?,
+        None => false,
+    };
     let plan = sources.plan(&mut context.console, &genesis, &members, &folders)?;
     for folder in folders.iter().filter(|_| !is_copy) {
         folder.remember_restore(&[], &[], &members, &plan.result)?;

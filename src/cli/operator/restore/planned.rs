@@ -12,6 +12,7 @@ use super::{KeptNodes, named, report};
 use crate::connection::context::Context;
 use crate::operator::backup_paths::settings_file;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::runtime::block_on;
 
 pub(super) fn run(
     context: &mut Context<'_>,
@@ -34,7 +35,7 @@ pub(super) fn run(
     } else {
         named::members(voters.chain(learners), &sources.members, &folder.register()?)?
     };
-    let is_copy = sources.spare_working(context, folder, &members)?;
+    let is_copy = block_on(sources.spare_working(context, folder, &members))?;
     let plan = sources.plan(&mut context.console, genesis, &members, std::slice::from_ref(folder))?;
     plan.write(file).map_err(Failure::failed)?;
     let restored = &plan.result;

@@ -217,13 +217,13 @@ impl RestoreSources {
 
     /// Fails if these members would take the place of a cluster that works. Returns true if the cluster works on other
     /// machines. The restored one is then a copy, and the operator's folder must stay as it is.
-    pub(super) fn spare_working(
+    pub(super) async fn spare_working(
         &mut self,
         context: &Context<'_>,
         folder: &ClusterFolder,
         members: &[SavedMember],
     ) -> Result<bool, Failure> {
-        self.spared = working::elsewhere(context, folder, (members, &self.members), self.given_up)?;
+        self.spared = working::elsewhere(context, folder, (members, &self.members), self.given_up).await?;
         let present = folder.register()?.incarnation;
         Ok(self.spared.last().is_some_and(|newest| *newest >= present))
     }

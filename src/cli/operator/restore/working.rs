@@ -9,11 +9,10 @@ use aegis_offline::folder::{ClusterFolder, NodePlan};
 use crate::connection::context::Context;
 use crate::operator::running::{self, AnsweringNodes};
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::runtime::block_on;
 
 /// Returns the incarnations that work on other machines, and so must stay. Fails if one that works has the address of one of
 /// these members. `given_up` is an incarnation that the operator has named.
-pub(super) fn elsewhere(
+pub(super) async fn elsewhere(
     context: &Context<'_>,
     folder: &ClusterFolder,
     (members, old_members): (&[SavedMember], &[SavedMember]),
@@ -23,8 +22,8 @@ pub(super) fn elsewhere(
         let nodes = members.iter().filter_map(|it| NodePlan::at(it.id, &it.api_address, None));
         BTreeSet::from_iter(nodes.map(|node| node.endpoint()))
     };
-    let asked = running::answering(context, folder, &endpoints(members) | &endpoints(old_members));
-    let AnsweringNodes { statuses, refusing, .. } = block_on(asked)?;
+    let further = &endpoints(members) | &endpoints(old_members);
+    let AnsweringNodes { statuses, refusing, .. } = running::answering(context, folder, further).await?;
     if let Some(endpoint) = refusing.first().filter(|_| statuses.is_empty() && given_up.is_none()) {
         let what = format_args!("the node at {endpoint} still runs, and refuses the token; nothing was changed");
         return Err(

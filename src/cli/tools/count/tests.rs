@@ -197,7 +197,7 @@ fn a_limit_of_choices_counts_the_best_ranks_that_fit() {
     let ballots = "4:A>B>C\n3:D>C=B\n2:C=D\n9:A=B=C\n";
     let report = counted(&read(ballots), "--method approval --seats 2 --choose 2");
     assert_eq!(report["votes"], json!({"A": 4, "B": 4, "C": 2, "D": 5}));
-    assert_eq!((&report["elected"], &report["tied"]), (&json!(["D", "A"]), &json!(["A", "B"])));
+    assert_eq!((&report["elected"], &report["tied"]), (&json!(["D"]), &json!(["A", "B"])));
     let remarks = json!([
         "Ballots with more first choices than --choose allows: 9. They approve nobody.",
         "Ballots that rank more candidates than --choose allows: 7. They approve the best ranks that fit.",
@@ -210,9 +210,9 @@ fn a_limit_of_choices_counts_the_best_ranks_that_fit() {
 }
 
 #[test]
-fn every_method_names_a_tie_and_can_leave_it_undecided() {
+fn every_method_names_a_tie_and_leaves_it_undecided() {
     let election = read("1:Zoe>Adam\n1:Adam>Zoe\n");
-    for (flags, winner) in [("", json!("Adam")), ("--tie undecided", Value::Null)] {
+    for (flags, winner) in [("--tie by-id", json!("Adam")), ("", Value::Null)] {
         for result in counted(&election, flags)["results"].as_array().unwrap() {
             assert_eq!((&result["winner"], &result["tied"]), (&winner, &json!(["Adam", "Zoe"])));
         }

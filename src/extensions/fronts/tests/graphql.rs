@@ -53,8 +53,8 @@ async fn an_election_has_its_winners_ties_and_order() {
     let query = "{ proposals { proposals { winner elected tied counting results { order } } } }";
     let answer = ask(&world, query).await;
     let expected = json!({
-        "winner": null, "elected": ["cy", "ada"], "tied": ["ada", "ben"],
-        "counting": {"seats": 2, "complete": false, "tie": "by_id"},
+        "winner": null, "elected": ["cy"], "tied": ["ada", "ben"],
+        "counting": {"seats": 2, "complete": false, "tie": "undecided"},
         "results": {"order": [["cy"], ["ada", "ben"]]},
     });
     let found = &answer["data"]["proposals"]["proposals"][0];

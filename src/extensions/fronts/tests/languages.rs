@@ -70,8 +70,7 @@ async fn only_readers_of_one_language_share_the_turnout() {
 #[tokio::test]
 async fn a_refusal_stays_english_and_has_a_reason_that_pages_translate() {
     let world = ApiWorld::with_agents(1).await;
-    let kid = json!({"kid": secret(1).public().kid()});
-    let request = world.post("/agents/a1/keys/end").token(ADMIN).json(&kid);
+    let request = world.end_key(&id(1), 1);
     let problem = request.header("accept-language", "en-XA").send().await.json();
     assert_eq!(problem["reason"], "last_key", "{problem}");
     assert!(problem["detail"].as_str().unwrap().contains("last key"));

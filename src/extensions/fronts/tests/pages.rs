@@ -80,12 +80,9 @@ async fn a_read_pass_opens_private_spaces_for_pages_only() {
     }
 
     // It ends together with its key.
-    let kid = secret(11).public().kid();
-    let other = json!({"key": jwk(50)});
-    let keys = format!("/agents/{member}/keys");
-    world.admin(&format!("{keys}/more"), &other).await.done();
-    let end = json!({"kid": kid});
-    world.admin(&format!("{keys}/end"), &end).await.done();
+    let member = member.to_string().parse().unwrap();
+    world.add_key(&member, 50).await.done();
+    world.end_key(&member, 11).send().await.done();
     let (status, text) = page(world, &proposal, &cookie).await;
     assert!(status == 404 && text.contains(NOTHING), "{status}");
 }

@@ -40,10 +40,9 @@ impl Document {
         if self.options.is_empty() || self.method == Some(Method::Budget) {
             return false;
         }
-        // A chair's copy has the settings of its original, and a federation's body has its own rule for ties.
+        // A federation's body has its own rule for ties.
         let settings = self.settings.as_deref();
-        ProposalSettings::read(settings, Level::LATEST)
-            .is_ok_and(|it| it.links.original().is_none() && it.signer.is_none())
+        ProposalSettings::read(settings, Level::LATEST).is_ok_and(|it| it.signer.is_none())
             && members(settings).is_some_and(|it| !it.contains_key("tie"))
     }
 

@@ -70,7 +70,7 @@ fn a_raise_and_deletions_survive_crashes_and_a_restore() {
     let said = cluster.cli_ok("space show default");
     assert!(said.contains("kept for 7 days, and all after closing 1"), "{said}");
     cluster.skip(DAY);
-    cluster.cli_ok("space delete club");
+    cluster.cli_ok("space delete club --yes");
     cluster.cli_ok("snapshot save waiting");
 
     let leader = cluster.leader();
@@ -146,7 +146,7 @@ fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
         cluster.decide(1, "Door");
     }
     cluster.found_club();
-    cluster.cli_ok("space delete club");
+    cluster.cli_ok("space delete club --yes");
     cluster.skip(8 * DAY);
     wait_until_done(&mut cluster, 1);
     cluster.cli_ok("token create --agent a1 --out a1.token");
@@ -182,8 +182,10 @@ fn an_export_asks_again_for_a_refused_bundle_and_names_those_that_stay_missing()
     assert!(said.contains("new proofs: 1"), "{said}");
     assert!(out.join(bundle).exists() && !out.join(name).exists());
     let warning = format!("no bundle for {erased},");
+    let refused = cluster.cli("space record-export default --dir out");
+    assert!(refused.code == Some(1) && refused.stderr.contains(&warning), "{refused:?}");
     for is_new in [true, false] {
-        let recorded = cluster.cli("space record-export default --dir out");
+        let recorded = cluster.cli("space record-export default --dir out --yes");
         assert!(recorded.stdout.contains("the first 2 of 2"), "{recorded:?}");
         assert_eq!(recorded.stderr.contains(&warning), is_new, "{recorded:?}");
     }
@@ -206,7 +208,7 @@ fn a_seat_returns_after_the_ballots_that_it_missed_are_deleted() {
     cluster.certificate(1, &missed);
     cluster.cli_ok("erasure set-ballot-retention default --days 7");
     cluster.cli_ok("space export default --dir out");
-    cluster.cli_ok("space record-export default --dir out");
+    cluster.cli_ok("space record-export default --dir out --yes");
     for status in ["waiting", "done"] {
         cluster.skip(8 * DAY);
         cluster.shown(1, "/erasures/erasure_2", |it| it["status"] == status);

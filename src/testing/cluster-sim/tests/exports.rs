@@ -77,7 +77,8 @@ fn an_export_has_what_a_deletion_removes() {
         for voter in ["ann --key phone.pem", "bob --key bob.pem"] {
             cluster.cli_ok(&format!("vote prop_1 for --reason It-leaks --space board --agent {voter}"));
         }
-        let said = cluster.cli("space delete board").stderr;
+        assert_eq!(cluster.cli("space delete board").code, Some(1));
+        let said = cluster.cli("space delete board --yes").stderr;
         assert!(said.contains("still vote on prop_1") && said.contains("no export"), "{said}");
         assert!(cluster.cli_ok("space list").contains("to be deleted by erasure_1"));
         assert!(cluster.cli_ok("erasure list").contains("space board"));

@@ -80,7 +80,7 @@ fn after_a_restore_voters_learn_that_their_ballots_do_not_count() {
     let codes = VOTERS.map(|voter| vote_secretly(cluster, voter, &proposal, "for"));
     save_bundle(cluster, &proposal);
     cluster.cli_ok(&format!("proposal appeal create {proposal} 'Too early' --agent a --key a.pem"));
-    let (exit, told) = run(cluster, &format!("proposal appeal decide {proposal} --revote True"));
+    let (exit, told) = run(cluster, &format!("proposal appeal decide {proposal} --revote True --yes"));
     assert!(exit == 0 && told.contains("reveals their choices"), "{told}");
 
     // The bundle needs no node.

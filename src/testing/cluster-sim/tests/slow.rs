@@ -253,7 +253,7 @@ fn a_deletion_of_many_entries_does_not_count_against_the_leader() {
     }
     cluster.skip(minutes(2));
     cluster.run_for(seconds(5));
-    cluster.cli_ok("space delete club");
+    cluster.cli_ok("space delete club --yes");
     for node in cluster.ids() {
         cluster.set_disk(node, Disk::Throttled(seconds(1)));
     }

@@ -70,11 +70,16 @@ async fn a_backup_may_take_any_time_but_fails_if_it_stops() {
     assert!(saved.status.success(), "{}", stderr(&saved));
     disk.end(SyncFault::SnapshotsStall);
 
-    let streamed = std::fs::read(folder.join(&snapshots(&folder)[0])).unwrap();
+    let streamed = folder.join(&snapshots(&folder)[0]);
     let written = cluster.request(Method::GET, 1, "/cluster/snapshot").send();
     let written = written.await.unwrap();
-    assert_eq!(written.content_length(), Some(streamed.len() as u64));
-    assert!(written.bytes().await.unwrap() == streamed);
+    let file = folder.join("written");
+    std::fs::write(&file, written.bytes().await.unwrap()).unwrap();
+    let digest = |file: &std::path::Path| {
+        let status = cluster.cli_ok(&["snapshot", "status", file.to_str().unwrap()]);
+        status.lines().find(|line| line.starts_with("digest")).unwrap().to_owned()
+    };
+    assert_eq!(digest(&file), digest(&streamed));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -54,11 +54,7 @@ async fn a_backup_whose_upload_fails_neither_counts_nor_replaces_an_older_one() 
     for (uploader, code, reason) in [
         ("cat >backup", 2, "must contain {name}"),
         ("echo {name} is stored", 1, "has read only 0 of"),
-        (
-            "cat >/dev/null; case {name} in *.origin.json) exit 7; esac",
-            1,
-            "origin.json: the command failed (exit status: 7)",
-        ),
+        ("cat >/dev/null; case {name} in *.aegis) exit 7; esac", 1, ".aegis: the command failed (exit status: 7)"),
         ("sleep 600 & echo $! >pid; wait # {name}", 1, "made no progress for 2 s"),
     ] {
         let failed = save()

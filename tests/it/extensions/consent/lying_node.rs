@@ -105,6 +105,7 @@ impl<'f> LyingNode<'f> {
             .args(["--timeout", timeout])
             .args(line.split(' '))
             .env("AEGIS_ENDPOINT", &self.url)
+            .env("AEGIS_ACCEPT_FEWER_NODES", "true")
             .current_dir(self.four.path("."));
         command
     }

@@ -97,7 +97,9 @@ impl Treasury {
             (&absent, transfer(&absent), "their own contract"),
             (&address(0), "--value 1wei".to_owned(), "the zero address"),
         ] {
-            warned(self.run(&format!("signer request treasury --to {to} {options} --rpc {lagging} --detach")), warning);
+            let line = format!("signer request treasury --to {to} {options} --rpc {lagging} --detach");
+            assert_fails(&self.run(&line), 1, warning);
+            warned(self.run(&format!("{line} --yes")), warning);
         }
     }
 }

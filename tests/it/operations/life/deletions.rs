@@ -13,7 +13,7 @@ use super::words::{PRIVATE, erased_word};
 pub async fn record_export(group: &Group) {
     let owner = &group.residents[0];
     export(owner, SPACE, "export").await;
-    let record = format!("space record-export {SPACE} --dir export");
+    let record = format!("space record-export {SPACE} --dir export --yes");
     step(owner.run(&record).await.unwrap());
     group.record.mark_export();
     // The week begins with the rule's order, which a later log entry gives.
@@ -69,7 +69,7 @@ pub async fn delete_space(group: &Group) {
     export(&lodger, &space, &space).await;
     fs::remove_dir_all(lodger.path(&space)).unwrap();
 
-    let (delete, fields) = (format!("space delete {space}"), json!({"space_id": created["id"]}));
+    let (delete, fields) = (format!("space delete {space} --yes"), json!({"space_id": created["id"]}));
     let order = lodger.create(&delete, "/erasures?limit=1000", &fields).await;
     group.record.add_erasure(&text(&order["erasure_id"]), word);
 }

@@ -155,6 +155,10 @@ pub(super) async fn page(
     };
     let (back, mut button) = (address_of(&meeting), None);
     if let Some(changes) = changes {
+        // An old original may lack the rule for ties, which a new document needs.
+        let has_seats = !original.options().is_empty() && original.budget.is_none();
+        let tie = original.state.counting.as_ref().map_or(json!(TieRule::ById), |it| json!(it.tie));
+        let changes = has_seats.then(|| setting("tie", tie)).into_iter().chain(changes).collect();
         let document = changed_document(api, &original, changes).await?;
         button = Some(SigningForm::of_proposal(document, back.clone()).button(t!("meeting-put-meeting")));
     }

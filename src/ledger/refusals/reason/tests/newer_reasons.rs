@@ -289,5 +289,9 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
             ColonInOption("a:b".parse().unwrap()),
             "the option a:b contains a colon, which separates credits in a vote; use - or _ instead",
         ),
+        (
+            UnprovedAbstention,
+            "the ballot does not prove whether it abstains; upgrade the program that made it to version 0.8.0 or later",
+        ),
     ]
 }
