@@ -283,13 +283,13 @@ fn the_options_determine_the_size_of_the_committee() {
         assert_eq!(sizes(name, words), expected, "{words:?}");
     }
     for words in [
-        &["--witnesses", "1"][..],
+        &["--no-committee", "--witnesses", "1"][..],
         &["--committee", "--nodes", "31", "--witnesses", "1"],
         &["--committee", "--add-node"],
     ] {
-        assert_eq!(init("f", words).0, Exit::Usage, "{words:?}");
+        assert_eq!(init("g", words).0, Exit::Usage, "{words:?}");
     }
-    let (exit, _, err) = init("e", &["--rebuild", "--committee"]);
+    let (exit, _, err) = init("f", &["--rebuild", "--committee"]);
     assert_eq!(exit, Exit::Usage);
     assert!(err.contains("names no committee"), "{err}");
 }

@@ -54,17 +54,15 @@ await assert.rejects(honest.vote(proposal, 'for', { reason: 'It tells my choice.
 const shownAsOpen = { ...proposal, terms: { ...proposal.terms, joint_key: undefined } };
 await assert.rejects(honest.vote(shownAsOpen, 'for', { secret: true }), Mismatch);
 
-// Without a genesis document, the node is believed, and the client says so once. The votes of this client reach no node.
+// Without a genesis document, the node is believed only on request. The votes of this client reach no node.
+await assert.rejects(new Client(endpoint, agent, key).vote(proposal, 'for'), /acceptUncertified/);
 const believing = new Client(endpoint, agent, key, {
+  acceptUncertified: true,
   fetch: async (url, request) => (request.method === 'POST' ? Response.json({ vote_id: 'unsent' }) : fetch(url, request)),
 });
 assert.equal((await believing.read(id)).terms.joint_key, own);
-const warnings = [];
-console.warn = (warning) => warnings.push(warning);
-assert.deepEqual([await believing.vote(proposal, 'for'), await believing.vote(proposal, 'for')], ['unsent', 'unsent']);
+assert.equal(await believing.vote(proposal, 'for'), 'unsent');
 const receipt = await honest.vote(proposal, 'approve', { secret: true });
-assert.equal(warnings.length, 1);
-assert.match(warnings[0], /the committee that the node names.*not yet reviewed/);
 assert.match(receipt.note, /not yet reviewed/);
 assert.equal((await honest.get(`/agents/${agent}/votes?proposal=${id}`)).votes.at(-1).code, receipt.code);
 console.log(receipt.id.replace(/_\d+$/, ''));

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 import sys
-import warnings
 from pathlib import Path
 from typing import Any, Callable
 
@@ -89,15 +88,15 @@ class Unsending(Client):
         return {"vote_id": "unsent"}
 
 
-# Without a genesis document, the node is believed, and the client says so once.
-believing = Unsending(endpoint, agent, key)
+# Without a genesis document, the node is believed only on request.
+try:
+    raise AssertionError(Unsending(endpoint, agent, key).vote(proposal, "for"))
+except ValueError as error:
+    assert "accept_uncertified" in str(error)
+believing = Unsending(endpoint, agent, key, accept_uncertified=True)
 assert believing.read(proposal_id).terms["joint_key"] == proposal.terms["joint_key"]
-with warnings.catch_warnings(record=True) as warned:
-    warnings.simplefilter("always", UserWarning)
-    assert [believing.vote(proposal, "for") for _ in range(2)] == ["unsent", "unsent"]
-    receipt = honest.vote(proposal, "approve", secret=True)
-(warning,) = [str(found.message) for found in warned]
-assert "the committee that the node names" in warning and "not yet reviewed" in warning
+assert believing.vote(proposal, "for") == "unsent"
+receipt = honest.vote(proposal, "approve", secret=True)
 assert "not yet reviewed" in receipt.note
 assert honest.get(f"/agents/{agent}/votes?proposal={proposal_id}")["votes"][-1]["code"] == receipt.code
 print(re.sub(r"_\d+$", "", receipt.id))

@@ -126,7 +126,7 @@ async fn strangers_read_nothing() {
     }
     let query = json!({"query": "{ proposal(id: \"prop_1\") { title } }"});
     assert!(ask(Method::POST, "/graphql", Some(query)).await.1.contains("unauthenticated"));
-    let call = json!({"name": "look_up", "arguments": {"what": "proposal", "id": "prop_1"}});
+    let call = json!({"name": "read_proposal", "arguments": {"id": "prop_1"}});
     let call = json!({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call});
     let (_, answer) = ask(Method::POST, "/mcp", Some(call)).await;
     assert!(answer.contains("not public"), "{answer}");

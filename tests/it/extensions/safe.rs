@@ -111,10 +111,10 @@ impl Treasury {
         let too_much = self.signed(&printed(self.ask("--value 100eth --yes")));
         assert_ne!(self.send(&too_much), "executed");
         assert_fails(&self.ask("--value 1eth --replace 1"), 1, "already executed");
-        let replacement = self.signed(&printed(self.ask("--value 0.5eth --data 0xc0ffee --replace 2")));
+        let replacement = self.signed(&printed(self.ask("--value 0.5eth --data 0xc0ffee --replace 2 --yes")));
         assert_eq!(self.send(&replacement), "executed");
         assert_eq!(self.send(&too_much), INVALID_SIGNATURES);
-        let own_call = format!("signer request treasury --to {} --data 0x610b5925 --rpc {}", self.safe, self.rpc);
+        let own_call = format!("signer request treasury --to {} --data 0x610b5925 --yes --rpc {}", self.safe, self.rpc);
         assert_fails(&self.run(&own_call), 1, "may not call itself");
     }
 

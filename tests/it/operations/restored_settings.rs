@@ -117,6 +117,12 @@ async fn a_restore_without_the_operators_folder_neither_repeats_numbers_nor_stra
     cluster.start_node(2);
     cluster.logged(2, "node started").await;
     let (code, told) = replace(&cluster, "1 --with 2 --timeout 3");
+    assert!(code == 4 && told.contains("may be made for another incarnation"), "{told}");
+    cluster.kill(2);
+    cluster.start_with(2, |command| {
+        command.env("AEGIS__API__OPEN_READS", "true");
+    });
+    let (code, told) = replace(&cluster, "1 --with 2 --timeout 3");
     assert!(code == 4 && told.contains("made for incarnation 0"), "{told}");
     let problem = &finding(&cluster, "incarnation_differs").await["problem"];
     assert!(problem.as_str().unwrap().contains("incarnation 0"), "{problem}");

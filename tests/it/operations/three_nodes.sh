@@ -7,7 +7,7 @@ fingerprint() { find "$@" -type f -print0 | sort -z | xargs -0 cksum; }
 
 is_healthy() {
     aegis doctor || [ $? = 5 ]
-    aegis -o json doctor | json '{f["code"] for f in it["findings"]} <= {"backup_old", "disk_slow", "disk_filling", "open_files_low", "memory_low"}' >/run/healthy
+    aegis -o json doctor | json '{f["code"] for f in it["findings"]} <= {"committee_small", "backup_old", "disk_slow", "disk_filling", "open_files_low", "memory_low"}' >/run/healthy
     grep -qx True /run/healthy
 }
 
@@ -27,6 +27,18 @@ remove_old_data() {
 }
 
 has_status() { [ "$(aegis -o json proposal show "$1" | json 'it["status"]')" = "$2" ] || fail "$1 is not $2"; }
+
+# start_and_seat <host>...: the backup is older than the key of one seat, so the restore has printed a command.
+start_and_seat() {
+    local rotation
+    rotation=$(grep -m 1 '^  aegis committee rotate-key' /run/said)
+    start "$@"
+    until_true 'the cluster has a leader' aegis proposal list
+    run "$rotation"
+    approve_named
+}
+
+approve_named() { aegis vote "$(grep -om 1 'prop_[0-9]*' /run/said | sed -n 1p)" for --agent alice --key alice.pem; }
 
 check_drill() {
     local before
@@ -53,7 +65,7 @@ check_replacement() {
     # A command was killed before it had recorded the new node.
     mkdir cluster/node-4 && touch cluster/node-4/node.pem
     run "$1"
-    aegis vote "$(grep -om 1 'prop_[0-9]*' /run/said | sed -n 1p)" for --agent alice --key alice.pem
+    approve_named
     until_true 'node 4 has replaced node 2' bash -c "$1 | grep 'Node 4 has replaced node 2'"
     remove_old_data 2
 }
@@ -82,16 +94,16 @@ END
     said 'the order to delete the space choir, which was withdrawn'
     said 'node 4: voting node at 10.0.0.2:8003'
     [ -z "$(find /secure -name '.aegis-restore-*')" ] || fail 'a killed restore has left its files'
-    start 1 2 3
+    start_and_seat 1 2 3
     remove_old_data 1 2 3
     has_status prop_2 voting
     refuses 1 token 'aegis proposal --token-file cluster/operator/reader.token'
 }
 
-# verifies <proposal>: the certificate needs nothing but the genesis document, as before any restore.
+# verifies <proposal>: the bundle needs nothing but the genesis document, as before any restore.
 verifies() {
     run "aegis proposal certificate $1 --wait --timeout 90 --out $1.certificate"
-    run "aegis verify $1.certificate --genesis cluster/genesis.json && rm $1.certificate"
+    run "aegis proposal bundle $1 --out $1.bundle && aegis verify --bundle $1.bundle --genesis cluster/genesis.json"
 }
 
 start 1 2 3
@@ -136,10 +148,9 @@ for line in "${commands[@]}"; do
     'aegis restore '*' --host '*)
         crash 1 2 3
         ip link delete cable2
-        give 4 /disks/2/seat-key.pem
         run "$line"
-        start 1 3 4
         AEGIS_ENDPOINT=${AEGIS_ENDPOINT/10.0.0.2/10.0.0.4}
+        start_and_seat 1 3 4
         remove_old_data 1 3
         aegis vote prop_2 against --agent alice --key alice.pem
         ;;

@@ -40,6 +40,10 @@ pub(super) async fn explain(
     if lag.is_none() {
         let reason = match own {
             Ok(own) => why_silent(cluster, member, &own),
+            Err(error) if error.refusal() == Some("unauthenticated") => format!(
+                "it runs, and its log says why. It may be made for another incarnation than {}, or its port for nodes may be blocked",
+                cluster.incarnation
+            ),
             Err(error) => {
                 format!("is it running? Its API does not answer this machine either: {error}")
             }

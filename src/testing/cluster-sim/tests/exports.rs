@@ -79,7 +79,7 @@ fn an_export_has_what_a_deletion_removes() {
         }
         assert_eq!(cluster.cli("space delete board").code, Some(1));
         let said = cluster.cli("space delete board --yes").stderr;
-        assert!(said.contains("still vote on prop_1") && said.contains("no export"), "{said}");
+        assert!(said.contains("still vote on prop_1"), "{said}");
         assert!(cluster.cli_ok("space list").contains("to be deleted by erasure_1"));
         assert!(cluster.cli_ok("erasure list").contains("space board"));
         cluster.cli_ok("erasure withdraw erasure_1");

@@ -42,7 +42,9 @@ impl ReleasedCluster {
     }
 
     fn assert_same_output(&self, file: &str, words: &[&str]) {
-        let (then, now) = (parse(&self.release.read(file)), self.json_as("ada", words));
+        let (mut then, now) = (parse(&self.release.read(file)), self.json_as("ada", words));
+        // An idle draft no longer expires.
+        then.as_object_mut().and_then(|it| it.remove("expires_at"));
         let lost = answers::lost(file, &then, &now, &[]);
         assert!(lost.is_empty(), "{lost:#?}");
     }

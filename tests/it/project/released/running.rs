@@ -166,6 +166,9 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
         let one_node = ["--nodes", "1", "--committee", "--witnesses", "0"];
         released.run(&[&rebuild[..], &one_node, &["--host", &host]].concat());
         fs::copy(old.join("seat-key.pem"), node.join("seat-key.pem")).unwrap();
+        let config = node.join("node.toml");
+        fs::write(&config, fs::read_to_string(&config).unwrap().replace("open_reads = false", "open_reads = true"))
+            .unwrap();
         // The list of orders to erase texts and the drafts are beside the snapshot, so the restore reads them too.
         let snapshot = released.release.path(snapshot);
         released.run(&["snapshot", "status", &snapshot]);
