@@ -34,7 +34,7 @@ class Cluster:
 
     def __init__(self, folder: pathlib.Path, binary: str | pathlib.Path, port: int, words: Iterable[str],
                  env: dict[str, str] | None = None) -> None:
-        """Creates a public cluster, unless the folder has it already. `env` has additional environment variables."""
+        """Creates a public cluster, unless the folder has it already. `env` has further variables."""
         self.binary, self.data = str(binary), folder / "data"
         env = {**os.environ, "AEGIS__API__OPEN_READS": "true", **(env or {})}
         if not self.data.exists():

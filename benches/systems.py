@@ -12,7 +12,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterable
-from contextlib import ExitStack
+from contextlib import AbstractContextManager, ExitStack, nullcontext
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 from urllib.request import Request, urlopen
@@ -131,7 +131,8 @@ class System:
         statuses = (pathlib.Path(f"/proc/{it.pid}/status").read_text() for it in self.processes)
         return max(int(it.split("VmHWM:")[1].split()[0]) >> 10 for it in statuses)
 
-    def load(self, seconds: int, *loads: Load) -> tuple[Measurement, int]:
+    def load(self, seconds: int, *loads: Load,
+             during: AbstractContextManager[None] = nullcontext()) -> tuple[Measurement, int]:
         """Sends all loads to the leader at once. Measures the first, and says how many exchanges it has used."""
         commands = []
         for number, load in enumerate(loads):
@@ -141,7 +142,8 @@ class System:
             path.write_bytes(b"".join(struct.pack(">I", len(field)) + field for field in fields))
             words = [self.leader().removeprefix("http://"), path, load.connections, seconds, load.per_second]
             commands.append([self.setting.generator, self.protocol, *map(str, words)])
-        seen, cpu = self.generate(*commands)
+        with during:
+            seen, cpu = self.generate(*commands)
         done, refused = ((it["count"] / seen["seconds"], it["p50_ms"], it["p99_ms"])
                          for it in (seen["done"], seen["refused"]))
         return Measurement(*done, max(cpu), sum(cpu), *refused), seen["sent"]

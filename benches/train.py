@@ -43,7 +43,8 @@ def train(cluster: Cluster, has_committee: bool) -> None:
 
 def main() -> None:
     for has_committee in (False, True):
-        with temporary_cluster(sys.argv[1], PORT, ["--committee" if has_committee else "--no-committee"]) as cluster:
+        mode = "--committee" if has_committee else "--no-committee"
+        with temporary_cluster(sys.argv[1], PORT, [mode]) as cluster:
             train(cluster, has_committee)
 
 

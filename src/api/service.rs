@@ -116,6 +116,7 @@ pub(crate) struct Service {
     keys: KeyCache,
     /// The digests of the passes whose signatures were verified.
     verified_passes: recent::Recent<Digest, ()>,
+    checked_passes: recent::Recent<Digest, read_pass::CheckedPass>,
     signature_queue: FairQueue,
     cores: usize,
     request_ids: RequestIds,
@@ -158,6 +159,7 @@ impl Service {
             changes: ChangeNotifier::default(),
             keys: KeyCache::default(),
             verified_passes: recent::Recent::default(),
+            checked_passes: recent::Recent::default(),
             signature_queue: per_core(CHECKS_PER_CORE),
             cores,
             reason_rules: reasons::ReasonRules::default(),

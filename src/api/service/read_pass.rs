@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use aegis_crypto::claims::ReadPassClaims;
 use aegis_crypto::{Digest, Jws, Kid, Typ};
-use aegis_ledger::{AgentId, Archive, ReadAccess, STATEMENT_BYTES_MAX, query};
+use aegis_ledger::{AgentId, Archive, ReadAccess, RowGroup, RowVersion, STATEMENT_BYTES_MAX, Table, query};
 
 use super::{Service, wall_clock};
 use crate::backend::Consistency;
@@ -36,6 +36,18 @@ struct ClaimedPass<'p> {
     agent: AgentId,
     origin: String,
     seconds_left: i64,
+}
+
+/// The pass of a program, as it was checked. That holds until it expires, or an agent changes.
+#[derive(Clone)]
+pub(super) struct CheckedPass {
+    agent: AgentId,
+    expires_at_s: i64,
+    agents: RowVersion,
+}
+
+fn now_s() -> i64 {
+    i64::try_from(wall_clock().0 / 1_000).unwrap_or(i64::MAX)
 }
 
 /// Whether a bearer credential has the form of a pass. Issued tokens contain no dot.
@@ -70,12 +82,23 @@ impl Service {
     }
 
     /// Checks the read pass of a program. That of a page opens only pages.
-    pub(super) fn check_bearer_pass(&self, pass: &str, archive: &dyn Archive) -> Result<ReadPass, Problem> {
+    pub(super) fn check_bearer_pass(&self, pass: &str, archive: &dyn Archive) -> Result<AgentId, Problem> {
+        let (digest, now) = (Digest::of(pass), now_s());
+        let agents = archive.version(RowGroup { table: Table::Agents, prefix: None });
+        let checked = self.checked_passes.get(&digest);
+        if let Some(checked) = checked.filter(|it| Some(it.agents) == agents && now < it.expires_at_s) {
+            return Ok(checked.agent);
+        }
         let claimed = self.claimed_pass(pass, Typ::READ_PASS)?;
         if !claimed.origin.is_empty() {
             return Err(invalid(claimed.typ, "its `origin` must be empty"));
         }
-        self.verify_pass(claimed, archive)
+        let ReadPass { agent, seconds_left, .. } = self.verify_pass(claimed, archive)?;
+        if let Some(agents) = agents {
+            let expires_at_s = now.saturating_add(seconds_left);
+            self.checked_passes.insert(digest, CheckedPass { agent: agent.clone(), expires_at_s, agents });
+        }
+        Ok(agent)
     }
 
     async fn check_pass(&self, pass: &str, typ: Typ) -> Result<ReadPass, Problem> {
@@ -94,7 +117,7 @@ impl Service {
         if claims.aud != self.backend.genesis().cluster_id() {
             return Err(invalid(typ, "it belongs to another cluster"));
         }
-        let now = i64::try_from(wall_clock().0 / 1_000).unwrap_or(i64::MAX);
+        let now = now_s();
         let lasts = claims.exp.saturating_sub(claims.iat);
         let is_of_today = claims.iat.saturating_sub(now) <= CLOCK_AHEAD_MAX && (0..=PASS_SECONDS_MAX).contains(&lasts);
         if !is_of_today || claims.exp <= now {

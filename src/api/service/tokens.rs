@@ -285,9 +285,10 @@ impl Service {
             };
         };
         if is_pass(token) && !self.token_settings.administrator.matches(token) {
-            let pass = self.check_bearer_pass(token, &*view.archive)?;
-            identity.identify_by_token(Holder::Principal(Principal::Agent(pass.agent)));
-            return Ok(pass.read_access);
+            let agent = self.check_bearer_pass(token, &*view.archive)?;
+            let access = self.read_access_of(&agent, &*view.archive)?;
+            identity.identify_by_token(Holder::Principal(Principal::Agent(agent)));
+            return Ok(access);
         }
         let bearer = self.token_settings.administrator.bearer(&*view.archive, token)?;
         bearer.identify(identity);

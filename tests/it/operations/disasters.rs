@@ -22,7 +22,7 @@ fn drill(script: &str, check: impl FnOnce(&str) -> bool) {
 
 #[test]
 fn every_command_of_the_page_for_three_nodes_works() {
-    drill("tests/it/operations/three_nodes.sh", |said| said.contains("followed 15 commands"));
+    drill("tests/it/operations/three_nodes.sh", |said| said.contains("followed 16 commands"));
 }
 
 #[test]
