@@ -10,13 +10,16 @@ from systems import System
 
 ADDRESS = "127.0.0.2"
 PAUSE_S = 0.1
+# The longest time that the load generator takes to open its connections.
+CONNECTING_S = 30
 
 
 class Bystander:
     """The lists have the time of each request, in milliseconds."""
 
     def __init__(self, system: System, seconds: int) -> None:
-        self.system, self.writes = system, system.json_writes(round(2 * seconds / PAUSE_S))
+        self.system, self.seconds = system, seconds
+        self.writes = system.json_writes(round((seconds + CONNECTING_S) / PAUSE_S))
         self.writes_ms: list[float] = []
         self.checks_ms: list[float] = []
 
@@ -32,10 +35,14 @@ class Bystander:
             thread.join()
 
     def watch(self, leader: str, stop: threading.Event) -> None:
+        samples = []
         with closing(HTTPConnection(leader, timeout=60, source_address=(ADDRESS, 0))) as connection:
-            while not stop.wait(PAUSE_S) and self.writes:
-                self.writes_ms.append(timed(connection, *self.writes.pop()))
-                self.checks_ms.append(timed(connection, self.system.health_path, None))
+            while not stop.wait(PAUSE_S):
+                write_ms = timed(connection, *self.writes.pop())
+                samples.append((time.monotonic(), write_ms, timed(connection, self.system.health_path, None)))
+        load_began = time.monotonic() - self.seconds
+        self.writes_ms = [write_ms for at, write_ms, _ in samples if at > load_began]
+        self.checks_ms = [check_ms for at, _, check_ms in samples if at > load_began]
 
 
 def timed(connection: HTTPConnection, path: str, body: bytes | None) -> float:

@@ -29,7 +29,9 @@ def context_of(vector: dict[str, Any]) -> BallotContext:
 
 def rule_of(vector: dict[str, Any]) -> ChoiceRule:
     rule = vector["rule"]
-    return (AtMost if "at_most" in rule else SomeOrNone)(**rule) if isinstance(rule, dict) else rule
+    if not isinstance(rule, dict):
+        return rule
+    return AtMost(rule["at_most"]) if "at_most" in rule else SomeOrNone(rule["some_or_none"])
 
 
 def must_fail(kind: type[Exception], reason: str, call: Callable[[], object]) -> None:

@@ -22,11 +22,11 @@ assert Client(endpoints, "a1", keys[0]).get("/status")["leader"]
 
 election = {"title": "Chair", "description": "Chair", "type": "decision", "content": {}, "open": True,
             "method": "plurality", "options": ["zimmer", "adler"]}
-for tie, outcome in ((None, "no_consensus"), ("by_id", "approved")):
-    proposal = one.propose(election, tie=tie)
+outcomes = {one.propose(election): "no_consensus", one.propose(election, tie="by_id"): "approved"}
+for proposal, outcome in outcomes.items():
     one.vote(one.read(proposal), "zimmer")
     two.vote(two.read(proposal), "adler")
-    assert one.wait(proposal, 60).statement["outcome"] == outcome, tie
+    assert one.wait(proposal, 60).statement["outcome"] == outcome
 
 with raises(Unencrypted, "AEGIS_PLAIN_HTTP=node.invalid"):
     Client("http://node.invalid:8003", token="secret")

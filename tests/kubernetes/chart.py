@@ -96,7 +96,8 @@ for value, pods, options in (("null", 3, "--nodes 3 --witnesses 0"), ("false", 3
                              ("true", 4, "--nodes 3 --witnesses 1")):
     chosen = ("--set", f"image=aegis:1,committee={value}")
     assert rendered(*chosen)["StatefulSet/aegis"]["spec"]["replicas"] == pods, value
-    assert f"aegis init --dir cluster {options} " in helm("install", "--dry-run=client", *chosen).stdout, value
+    notes = helm("install", "--name-template=aegis", "--dry-run=client", *chosen).stdout
+    assert f"aegis init --dir cluster {options} " in notes, value
 
 chart = yaml.safe_load((CONFIG / "helm/Chart.yaml").read_text())
 assert re.findall('(?m)^version = "(.*)"', Path("Cargo.toml").read_text()) == [chart["appVersion"]]

@@ -294,7 +294,10 @@ def _ballot_challenge(
     context: BallotContext, rule: ChoiceRule, ciphertexts: bytes, commitments: Iterable[Point]
 ) -> int:
     """Returns the challenge of a ballot's proof: a hash of everything that the proof is about."""
-    code = [rule == "exactly_one"] if isinstance(rule, str) else [2 if isinstance(rule, AtMost) else 3, rule[0]]
+    if isinstance(rule, str):
+        code = [int(rule == "exactly_one")]
+    else:
+        code = [2 if isinstance(rule, AtMost) else 3, rule[0]]
     hashed = [
         hashed_bytes(b"aegis/secret-ballot/proof/1"), context.digest(), bytes(code),
         hashed_bytes(ciphertexts), hashed_bytes(_encode(commitments)),

@@ -8,4 +8,5 @@ blocks() {
 }
 
 # Changes the five lines of docs/http.md as that page says for one's own cluster.
+# shellcheck disable=SC2016
 as_bob_with_token() { sed -E 's/demo-1/bob/; s/curl -s "?.API[^ ]*\/(ballot|results)[^ ]*/& -H "$ADMIN"/'; }

@@ -131,7 +131,7 @@ async fn the_chair_is_warned_of_a_secret_vote_with_too_few_present() {
 
 #[tokio::test]
 async fn an_election_in_which_too_few_have_voted_is_put_again_under_its_notice() {
-    let mut changes = election(&json!({}));
+    let mut changes = election(&json!({"tie": "by_id"}));
     changes["quorum"] = json!(0.8);
     let (mut hall, no) = running(&changes).await;
     assert_eq!(hall.room.decide(no, &["option-01"; 4]), Outcome::NoQuorum);
