@@ -20,11 +20,11 @@ from verify_certificate import (
 from verify_count import Counted, Tally
 from verify_meeting import MEETING, MEETING_TERMS, check_meeting
 from verify_proofs import check_key
-from verify_round import GRACE_MS, Round, instant, result_of
+from verify_round import GRACE_MS, Round, result_of
 from verify_secret import DECRYPTION, SecretRound
 from verify_settings import settings_of
 from verify_signed import KEY, Cluster, Written, checkpoint, digest, included, root_of, signed_act, tagged, unhex
-from verify_support import LEDGER_ACTIONS
+from verify_support import EDITIONS, LEDGER_ACTIONS, SUPPORT, WITHOUT
 
 SEATS_MAX = 31
 # In the order of their numbers in the record of a closing.
@@ -51,7 +51,7 @@ BUNDLE = {
     "checkpoint?": {"note": str, "proof": [str]}, "checkpoint_missing?": str, "terms?": TERMS,
     "ruling?": {"document": str, "statement": str, "key": KEY}, "decryption?": DECRYPTION,
     "omitted": [{"seat": str, "jws": str, "key": KEY}], "committee_changes": [str],
-    "electorate": [{"id": str, "power_ppb": str, "credits": str, "delegate?": str}],
+    "electorate": [{"id": str, "power_ppb": str, "credits": str, "delegate?": str, "ignored_delegate?": str}],
     "ballots": [{"jws": str, "key": KEY, "justification?": str}], "evidence": [EVIDENCE],
     "departures?": [{"elector": str, "after_ballots": str}], "meeting?": MEETING,
 }  # fmt: skip
@@ -105,7 +105,7 @@ class Closing:
             proved += f" (a tie between {' and '.join(counted.tied)})" if counted.tied else ""
             proved += f" (a run-off between {' and '.join(counted.run_off)})" if counted.run_off else ""
         if self.lacks_support and statement["outcome"] == "approved":
-            proved += " (with too few supporters for a vote that opens at level 9)"
+            proved += " (with too few supporters for today's safeguards)"
         if vote is not None and not vote.settings and settings_of(self.document):
             proved += " (counted without the settings in its metadata)"
         if isinstance(vote, SecretRound):
@@ -119,11 +119,8 @@ class Closing:
         for part in ("electorate", "ballots", "evidence", "omitted", "departures"):
             require(not self.bundle.get(part), f"voting never opened, and the bundle has {part}")
         require("terms" not in self.bundle and "ruling" not in self.bundle, "voting never opened")
-        named = self.document.get("voting_deadline")
-        closed_at, outcome = number(self.statement["closed_at"]), self.statement["outcome"]
-        has_expired = named is not None and closed_at > instant(named)
-        possible = outcome == "cancelled" or (outcome == "expired" and has_expired)
-        require(possible, f"voting never opened, and it is {outcome}")
+        outcome = self.statement["outcome"]
+        require(outcome in ("cancelled", "expired"), f"voting never opened, and it is {outcome}")
         tally = Tally()
         self.same("result", digest(as_canonical(result_of(tally)).decode()))
         self.same("ballots_count", "0")
@@ -170,15 +167,15 @@ class Closing:
         self.same("ballots_count", str(len(jws)))
         self.same("ballots_root", root_of(jws).hex())
 
-    def check_result(self, vote: Round, count: Callable[[bool], Counted], is_last: bool = True) -> Counted:
-        """`count` counts the round with safeguards, or without them."""
-        usual, safeguarded = count(False), count(True)
-        self.lacks_support = usual.outcome != safeguarded.outcome and not vote.is_safeguarded
-        counted = safeguarded if vote.is_safeguarded else usual
-        result = vote.full_result(counted, counted.outcome != usual.outcome)
+    def check_result(self, vote: Round, count: Callable[[int], Counted], is_last: bool = True) -> Counted:
+        """`count` counts the round with an edition of the safeguards."""
+        counts = [count(edition) for edition in EDITIONS]
+        counted, least = counts[vote.edition], SUPPORT if vote.is_lengthened else WITHOUT
+        self.lacks_support = counted.outcome == "approved" and counts[-1].support is not None
+        result = vote.full_result(counted, counts.index(counted, least))
         is_counted = self.statement["result"] == digest(as_canonical(result).decode())
         if self.statement["outcome"] == "cancelled" and not is_counted:
-            result = vote.full_result(usual, False)
+            result = vote.full_result(counts[WITHOUT], least)
         self.same("result", digest(as_canonical(result).decode()))
         version = result["rules"]["tally_version"]
         require(version == vote.terms["tally_version"] or not is_last, "its result has another tally version")
@@ -262,7 +259,7 @@ class Closing:
         check_key(decryption["key_certificate"], vote.key, self.cluster.id, self.committees)
         sealed = self.sealed_closing(vote)
         votes = vote.decrypt(decryption, sealed.statement)
-        counted = self.check_result(vote, lambda has_safeguards: vote.count_decrypted(votes, has_safeguards))
+        counted = self.check_result(vote, lambda edition: vote.count_decrypted(votes, edition))
         self.same("ruling", None)
         if self.statement["outcome"] != "cancelled":
             self.same("outcome", counted.outcome)

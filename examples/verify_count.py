@@ -5,7 +5,7 @@
 
 from dataclasses import dataclass, field, replace
 from math import ceil
-from typing import Any, Callable, NamedTuple, Optional
+from typing import Any, Callable, Container, NamedTuple, Optional
 
 from verify_budget import budget
 from verify_options import (
@@ -36,6 +36,7 @@ class Elector:
     confidence: int = ONE
     excluded: bool = False
     flagged: bool = False
+    ignored_delegate: Optional[int] = None
     # This has all electors with the ballots that they had when this one lost the right to vote.
     at_departure: Optional[list["Elector"]] = None
 
@@ -79,14 +80,14 @@ def caster_of(electors: list[Elector], place: int) -> Optional[Elector]:
     return None
 
 
-def tally_of(electors: list[Elector], rules: Rules) -> Tally:
+def tally_of(electors: list[Elector], rules: Rules, without: Container[int] = ()) -> Tally:
     tally = Tally()
     own = [elector for elector in electors if elector.marks is not None]
     tally.cast = len(own)
     tally.flagged = sum(elector.flagged for elector in own)
     for place, elector in enumerate(electors):
         caster = caster_of(electors, place)
-        if caster is None or caster.marks is None:
+        if caster is None or caster.marks is None or place in without:
             continue
         marks = caster.marks
         if caster is not elector:
@@ -121,13 +122,26 @@ def support_of(electors: list[Elector], rules: Rules) -> Support:
             opposed[place] = replace(elector, marks=marks, excluded=False)
     opposition = "abstain" if rules.options else "against"
     casters = [caster_of(electors, place) for place in range(len(electors))]
+    opponents = [it for it in casters if it is not None and it.marks is not None and it.marks.side == opposition]
+    left_out = sum(elector.ignored_delegate is not None and elector.marks is None for elector in electors)
+    if rules.method == "confidence_weighted" != rules.policy["method"]:
+        left_out += sum(opponent.excluded for opponent in opponents)
     return Support(
         supporters=supporters(tally_of(electors, rules)),
         own_supporters=supporters(tally_of(alone, rules)),
-        opponents=sum(it is not None and it.marks is not None and it.marks.side == opposition for it in casters),
+        opponents=len(opponents),
         missing=sum(elector.marks is None for elector in electors),
         is_safe=two_sided(tally_of(opposed, rules), opposed, rules) == "approved",
+        left_out=left_out,
     )
+
+
+def passes_without(target: str, electors: list[Elector], rules: Rules) -> bool:
+    """Returns true if the target is an elector, and `for` wins without it and those for whom its ballot counts."""
+    casters = [caster_of(electors, place) or elector for place, elector in enumerate(electors)]
+    without = {place for place, elector in enumerate(electors) if target in (elector.id, casters[place].id)}
+    others = [elector for place, elector in enumerate(electors) if place not in without]
+    return bool(without) and two_sided(tally_of(electors, rules, without), others, rules) == "approved"
 
 
 def count(electors: list[Elector], rules: Rules) -> Counted:

@@ -61,8 +61,9 @@ class Round:
         self.round, self.series = number(self.terms["round"]), number(self.terms["round_of_series"])
         self.deadline_ms = number(self.terms["deadline_ms"])
         version = number(self.terms["tally_version"])
-        self.is_safeguarded = version > verify_support.SAFEGUARDED + 1
-        version -= verify_support.SAFEGUARDED * self.is_safeguarded
+        self.edition, version = divmod(version, verify_support.PER_EDITION)
+        is_known = self.edition in verify_support.EDITIONS and (version > 1 or not self.edition)
+        require(is_known, "its tally version is not known here")
         self.usual_version, self.is_lengthened = version, False
         self.has_departures = version in REPLACED_VERSIONS
         self.tally_version = REPLACED_VERSIONS.get(version, version)
@@ -88,12 +89,13 @@ class Round:
         self.cast: list[dict[str, Any]] = []
 
     def elector(self, elector: dict[str, str]) -> counting.Elector:
-        delegate = elector.get("delegate")
+        delegate, ignored = elector.get("delegate"), elector.get("ignored_delegate")
         return counting.Elector(
             id=elector["id"],
             power=number(elector["power_ppb"]),
             credits=number(elector["credits"], 32),
             delegate=None if delegate is None else number(delegate, 32),
+            ignored_delegate=None if ignored is None else number(ignored, 32),
         )
 
     # Terms
@@ -196,7 +198,7 @@ class Round:
         require(time >= 0 and self.deadline_ms == expected, "the round has another deadline")
 
     def least_time_ms(self) -> int:
-        is_second = self.is_safeguarded and self.terms["is_second"] and self.document["type"] != "approval"
+        is_second = self.edition and self.terms["is_second"] and self.document["type"] != "approval"
         return verify_support.fair_time_ms(self.policy, is_change=False) if is_second else 0
 
     def may_close_early(self) -> bool:
@@ -458,26 +460,34 @@ class Round:
         verify_settings.apply(self.settings, rules)
         return rules
 
-    def count(self, has_safeguards: bool) -> counting.Counted:
+    def count(self, edition: int) -> counting.Counted:
         rules = self.rules()
-        rules.halting_min = (len(self.electors) // 3 + 1) * has_safeguards
+        rules.halting_min = (len(self.electors) // 3 + 1) * bool(edition)
         counted = counting.count(self.electors, rules)
-        return self.supported(counted, counting.support_of(self.electors, rules)) if has_safeguards else counted
+        return self.supported(counted, counting.support_of(self.electors, rules), edition)
 
-    def supported(self, counted: counting.Counted, support: verify_support.Support) -> counting.Counted:
-        rule = verify_support.rule_of(self.terms, self.document, self.rules().hold_s, self.opposes_in_meeting)
-        lacking = verify_support.lacking(rule, support) if rule and counted.outcome == "approved" else None
+    def supported(
+        self, counted: counting.Counted, support: verify_support.Support, edition: int
+    ) -> counting.Counted:
+        rules = self.rules()
+        rule = verify_support.rule_of(self.terms, self.document, rules.hold_s, self.opposes_in_meeting, edition)
+        if rule is None:
+            return counted
+        if counted.outcome in ("rejected", "no_consensus", "escalated") and rule.target is not None:
+            if support.own_supporters >= rule.needed and counting.passes_without(rule.target, self.electors, rules):
+                return counted._replace(outcome="approved")
+        lacking = verify_support.lacking(rule, support) if counted.outcome == "approved" else None
         if lacking is None:
             return counted
         return counting.Counted(counted.tally, lacking[0], counted.details, support=lacking[1])
 
-    def full_result(self, counted: counting.Counted, is_changed: bool) -> dict[str, Any]:
-        """`is_changed` is true if the safeguards have changed the outcome."""
+    def full_result(self, counted: counting.Counted, edition: int) -> dict[str, Any]:
+        """`edition` is the first edition of the safeguards that gives this result."""
         terms, policy = self.terms, self.policy
         same = ("budget", "electorate_size", "max_rounds", "method", "options", "quorum_required", "threshold")
         rules = {term: terms[term] for term in same}
         version = 10 if self.tally_version == 13 and counted.outcome == "sealed" else self.usual_version
-        rules["tally_version"] = str(version + verify_support.SAFEGUARDED * (is_changed or self.is_lengthened))
+        rules["tally_version"] = str(version + verify_support.PER_EDITION * edition)
         rules["policy"] = {"name": policy["name"], "version": str(policy["version"])}
         rules["power_total"] = terms["power_total_ppb"]
         rules |= verify_settings.told(self.settings, self.rules())

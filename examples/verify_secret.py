@@ -110,7 +110,7 @@ class SecretRound(Round):
 
     # The outcome
 
-    def count(self, has_safeguards: bool) -> counting.Counted:
+    def count(self, edition: int) -> counting.Counted:
         """Returns the result before the decryption."""
         tally = counting.tally_of(self.electors, self.rules())
         has_quorum = tally.cast >= int(self.terms["quorum_required"])
@@ -123,7 +123,7 @@ class SecretRound(Round):
         context = sha256(as_canonical(sealed))
         return decrypt(sums, decryption["partial_decryptions"], shares, context, len(self.last))
 
-    def count_decrypted(self, votes: list[int], has_safeguards: bool) -> counting.Counted:
+    def count_decrypted(self, votes: list[int], edition: int) -> counting.Counted:
         voters = len(self.last)
         # Each vote counts as the ballot of an elector without a name.
         marks = [answer for answer, times in zip(self.answers, votes) for _ in range(times)]
@@ -141,4 +141,5 @@ class SecretRound(Round):
             support.supporters = voters - abstentions
         elif not self.exactly_one:
             support.supporters, support.opponents = max(votes), max(voters - sum(votes), 0)
-        return self.supported(counted, support) if has_safeguards else counted
+        support.left_out = counting.support_of(self.electors, rules).left_out
+        return self.supported(counted, support, edition)

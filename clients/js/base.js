@@ -318,7 +318,7 @@ export class BaseClient {
    *
    * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
    * depending on the method (options with the same rank are in an array of their own); or the credits for each
-   * option. With the method `confidence_weighted`, a vote costs reputation if its `reason` is shorter than the
+   * option. With the method `confidence_weighted`, a vote can cost reputation if its `reason` is shorter than the
    * proposal's `reasonChars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
    * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
    * @overload
@@ -371,7 +371,7 @@ export class BaseClient {
     const { length } = [...(reason ?? '').trim()];
     const confidence = given ?? (needed && length < needed.min_if_sure ? 0.99 : 1);
     if (needed && length < needed.min) {
-      console.warn(`in this vote, a reason below ${needed.min} characters costs reputation`);
+      console.warn(`in this vote, a reason below ${needed.min} characters can cost reputation`);
     }
     const several = SEVERAL[proposal.terms.method];
     const said = typeof answer === 'string' && !SIDES.includes(answer) && several ? [answer] : answer;

@@ -16,7 +16,7 @@
 //! | `terms` | the rules, electorate and deadline that were fixed when voting opened; absent if voting never opened |
 //! | `omitted` | the ballots that are missing from a contested closing, sorted by seat: objects of `seat` (the validator that objected), `jws` (the exact signed ballot) and `key` (the key that signed it); empty for other closings |
 //! | `committee_changes` | the exact envelopes of the certificates that changed the committee: the first names the committee of epoch 1, the next that of epoch 2, and so on up to the epochs of the certificate and the checkpoint |
-//! | `electorate` | the electors, sorted by id: objects of `id`, `power_ppb`, `credits` and `delegate` (the index, from 0, of the elector that votes for this one unless it votes itself); empty if voting never opened |
+//! | `electorate` | the electors, sorted by id: objects of `id`, `power_ppb`, `credits` and `delegate` (the index, from 0, of the elector that votes for this one unless it votes itself) or `ignored_delegate`; empty if voting never opened |
 //! | `ballots` | the ballots, in the order in which they were admitted: objects of `jws` (the exact signed ballot), `key` (the key that signed it) and `justification` (the text whose digest the ballot contains; absent unless it was requested, and if it was erased) |
 //! | `evidence` | the evidence about ballots: objects of `kind`, `agent`, `round`, `ballot` (the number of the ballot in `ballots`, from 1), `excludes`, `figure` and `time_ms`, and for some kinds `other` and `key`; for `equivocation`, these are the contradicting signed ballot and the key that signed it |
 //! | `decryption` | what proves the result of a secret vote, see `docs/secret-format.md`; absent in other votes, and if nothing was decrypted |
@@ -64,6 +64,8 @@
 //! the voters signed: the voting digest covers the whole policy.
 
 mod meeting;
+pub mod parts;
+pub mod writer;
 
 use aegis_crypto::json::{self, JsonError, Limits, present};
 use aegis_crypto::secret::JointKey;
@@ -71,7 +73,7 @@ use aegis_crypto::{Digest, Jwk};
 use aegis_ledger::{
     AgentId, Alternative, AuditEntry, BoundKey, Departure, Document, Elector, EvidenceKind, EvidenceRecord,
     FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb, ProposalNo, ProposalRecord, Ratio,
-    RecountTerms, Safeguards, VoteId, is_safeguarded_tally_version, opening_tally_version,
+    RecountTerms, SafeguardEdition, Safeguards, VoteId, opening_tally_version,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -404,11 +406,8 @@ impl BundleTerms {
             counting: document.counting_in(tally_version),
             safeguards: None,
         };
-        if is_safeguarded_tally_version(self.tally_version) {
-            FrozenTerms { safeguards: Safeguards::of(document, &frozen), ..frozen }
-        } else {
-            frozen
-        }
+        let safeguards = Safeguards::of(document, &frozen, SafeguardEdition::of_tally(self.tally_version));
+        FrozenTerms { safeguards, ..frozen }
     }
 }
 
@@ -445,11 +444,16 @@ pub struct BundleElector {
     #[serde(default, with = "optional", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub delegate: Option<u32>,
+    /// The index of the delegate that the author's settings have kept from voting for this agent. Absent if there is none,
+    /// and if the `tally_version` is below 200.
+    #[serde(default, with = "optional", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub ignored_delegate: Option<u32>,
 }
 
 impl From<Elector> for BundleElector {
-    fn from(elector: Elector) -> Self {
-        Self { id: elector.id, power_ppb: elector.power.0, credits: elector.credits, delegate: elector.delegate }
+    fn from(Elector { id, power, credits, delegate, ignored_delegate, .. }: Elector) -> Self {
+        Self { id, power_ppb: power.0, credits, delegate, ignored_delegate }
     }
 }
 
@@ -457,7 +461,7 @@ impl BundleElector {
     /// Converts the elector to the ledger's type.
     pub fn elector(&self) -> Elector {
         let power = Ppb(self.power_ppb);
-        Elector::of_bundle(self.id.clone(), power, self.credits, self.delegate)
+        Elector::of_bundle(self.id.clone(), power, self.credits, [self.delegate, self.ignored_delegate])
     }
 }
 

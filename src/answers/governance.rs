@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use aegis_ledger::{
-    AgentId, AppealDecision, AppealRecord, Category, DelegationRecord, DelegationScope, EffectivenessRecord, Elector,
-    EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, ReportWeights, Scalar,
-    SettingRecord, Standing, VoteId,
+    AgentId, AppealDecision, AppealRecord, Appellant, Category, DelegationRecord, DelegationScope, EffectivenessRecord,
+    Elector, EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, ReportWeights,
+    Scalar, SettingRecord, Standing, VoteId,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
@@ -264,8 +264,8 @@ pub struct Appeal {
     #[serde(default)]
     #[schema(required = true)]
     pub appellants_total: u64,
-    /// The number of appellants with which the electors vote again if nobody decides the appeal. Absent after the review,
-    /// and if voting opened below level 9.
+    /// The number of appellants with which the electors vote again if nobody decides the appeal. It is lower if
+    /// appellants are delegates. Absent after the review, and if voting opened below level 9.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub appellants_needed: Option<u64>,
     /// When the review ends. If nobody has decided the appeal by then, the decision stands unless it has `appellants_needed`.
@@ -276,6 +276,22 @@ pub struct Appeal {
     /// The minutes of the hearing, or null if there was none.
     pub minutes: Option<String>,
     /// The decision on the appeal, or null while it is pending.
+    pub decision: Option<DecidedAppeal>,
+    /// The appeals that were dismissed before this one began, the oldest first. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub dismissed: Vec<DismissedAppeal>,
+}
+
+/// An earlier appeal against the same decision.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DismissedAppeal {
+    /// The first 100 agents that have appealed, with their grounds.
+    pub appellants: Vec<AppealingAgent>,
+    /// The reviewer's findings, or null if there were none.
+    pub findings: Option<String>,
+    /// The minutes of the hearing, or null if there was none.
+    pub minutes: Option<String>,
+    /// The dismissal.
     pub decision: Option<DecidedAppeal>,
 }
 
@@ -311,27 +327,20 @@ pub struct DecidedAppeal {
 
 impl Appeal {
     pub fn new(record: AppealRecord, (appellants_total, appellants_needed): (u64, Option<u64>)) -> Self {
-        let appellants = record.appellants.into_iter();
-        Self {
-            appellants_total,
-            appellants_needed,
-            appellants: appellants
-                .map(|appellant| AppealingAgent {
-                    agent: appellant.agent,
-                    grounds: appellant.grounds,
-                    time: Time(appellant.at),
-                })
-                .collect(),
-            until: Time(record.until),
-            findings: record.findings,
-            minutes: record.minutes,
-            decision: record.decision.map(|AppealDecision { revote, reason, by, at }| DecidedAppeal {
-                revote,
-                reason,
-                by: Text(by),
-                time: Time(at),
-            }),
-        }
+        let until = Time(record.until);
+        let dismissed = record.dismissed.iter().cloned().map(Into::into).collect();
+        let DismissedAppeal { appellants, findings, minutes, decision } = record.into();
+        Self { appellants, appellants_total, appellants_needed, until, findings, minutes, decision, dismissed }
+    }
+}
+
+impl From<AppealRecord> for DismissedAppeal {
+    fn from(AppealRecord { appellants, findings, minutes, decision, .. }: AppealRecord) -> Self {
+        let appellant = |Appellant { agent, grounds, at }| AppealingAgent { agent, grounds, time: Time(at) };
+        let decided =
+            |AppealDecision { revote, reason, by, at }| DecidedAppeal { revote, reason, by: Text(by), time: Time(at) };
+        let (appellants, decision) = (appellants.into_iter().map(appellant).collect(), decision.map(decided));
+        Self { appellants, findings, minutes, decision }
     }
 }
 

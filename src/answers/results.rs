@@ -54,6 +54,9 @@ pub struct ProposalResults {
     /// Absent unless the proposal has failed for lack of supporters.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lacking_support: Option<LackingSupport>,
+    /// Whether a suspension is approved only because the ballot of its target does not count. Absent if it is not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub target_overruled: bool,
     /// The share that `for` needs in this round. Absent in approvals and in votes on options.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub requirement: Option<VoteRequirement>,
@@ -170,6 +173,7 @@ impl ProposalResults {
             pending: view.is_pending(certified_from),
             rule: Some(frozen.into()),
             lacking_support: view.lacking_support.map(Into::into),
+            target_overruled: view.is_target_overruled,
             requirement: requirement.map(Into::into),
             requirement_met: (is_counted && requirement.is_some())
                 .then(|| view.tally.approves(&rules, OutstandingVotes::default())),

@@ -184,11 +184,12 @@ pub use tables::genesis::{Genesis, GenesisDocument, GenesisError, GenesisSeat};
 pub use tables::record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord, Appellant,
     BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord, CoreRecord, Effect, Elector,
-    ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord, FoundingRecord, FrozenTerms, GivenKeyBallots, HeldKey,
-    INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower, OmissionsRecord,
-    OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record, Report,
-    RequestRecord, RetiredKeyRecord, RoundRecord, Safeguards, SeatRecord, SettingRecord, Stake, SuspiciousPattern,
-    Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord, WaitingRound, key,
+    ElectorRights, ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord, FoundingRecord, FrozenTerms,
+    GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower,
+    OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record,
+    Report, RequestRecord, RetiredKeyRecord, RoundRecord, Safeguards, SeatRecord, SettingRecord, Stake,
+    SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord,
+    WaitingRound, key,
 };
 pub use tables::record::{
     AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey, IgnoredDelegations,
@@ -232,6 +233,6 @@ pub use types::salted::{salted, without_salt};
 pub use types::signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
 pub use types::tally_version::{
     MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION,
-    is_safeguarded_tally_version, is_secret_tally_version, opening_tally_version,
+    SafeguardEdition, is_secret_tally_version, opening_tally_version,
 };
 pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, Tier};

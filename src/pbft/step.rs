@@ -29,10 +29,12 @@ pub struct GuardStep {
 #[derive(Clone, Debug, Serialize)]
 #[serde(tag = "action", rename_all = "snake_case")]
 enum Action {
-    /// The primary's proposal counts as its prepare.
+    /// The primary's proposal counts as its prepare. Only it has the `statement`.
     Prepare {
         closing: Sequence,
         value: Digest,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        statement: Option<String>,
     },
     Commit {
         closing: Sequence,
@@ -57,10 +59,11 @@ impl GuardStep {
     pub fn of(safety: &Safety, draft: &Draft) -> Option<Self> {
         let (view, action) = match draft {
             Draft::PrePrepare { view, sequence, value } => {
-                (*view, Action::Prepare { closing: *sequence, value: value.full_digest() })
+                let statement = Some(value.statement().to_owned());
+                (*view, Action::Prepare { closing: *sequence, value: value.full_digest(), statement })
             }
             Draft::Prepare { view, sequence, digest } => {
-                (*view, Action::Prepare { closing: *sequence, value: *digest })
+                (*view, Action::Prepare { closing: *sequence, value: *digest, statement: None })
             }
             Draft::Commit { proof } => {
                 let (value, statement) = (proof.value().full_digest(), proof.value().statement().to_owned());

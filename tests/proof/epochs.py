@@ -134,3 +134,9 @@ class Epochs:
 
     def theorems(self) -> list[Callable[..., Formula]]:
         return [self.one_result]
+
+    # The invariants must allow this, or the theorem would say nothing.
+
+    def has_two_certificates(self, old: Epoch, end: Closing, new: Epoch, closing: Closing) -> Formula:
+        both = self.ends_at(old, end) & self.goes_on_after(new, closing)
+        return both & self.begun(new, end)

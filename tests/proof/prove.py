@@ -1,4 +1,4 @@
-"""Proves the theorems of `views.py` and `epochs.py` by induction, and shows that each rule is needed.
+"""Proves the theorems of `views.py` and `epochs.py` by induction, and shows that each rule is needed and can be met.
 
 The invariants must hold at the start, be kept by each action, and imply the theorems. Z3 looks for a
 counterexample to each of these obligations, among any number of seats, quorums, views, values, closings and
@@ -169,6 +169,22 @@ def prove(kind: type[Model]) -> None:
     print(f"{kind.__name__}: all {proved} obligations are proved", flush=True)
 
 
+def meet_assumptions(kind: type[Model]) -> None:
+    """Contradictory assumptions would prove anything, and so would an action that can never be taken."""
+    logic = Symbols(SMALL)
+    now = state(kind, logic, logic.relation)
+    known = [logic.order(), logic.always(now.assumption), *map(logic.always, now.invariants())]
+    are_honest = logic.every(Quorum, lambda it: logic.some(Seat, lambda seat: logic.is_honest_member(seat, it)))
+    cases: list[Callable[..., Any]] = [*now.actions(), now.has_two_certificates]
+    for case in cases:
+        terms, bounds = logic.arguments(case)
+        claim = case(*terms)
+        claims = list(claim.rules.values()) if isinstance(claim, Step) else [claim]
+        if solve([*known, are_honest, *bounds, *claims]) != z3.sat:
+            sys.exit(f"{kind.__name__}: no state that meets the assumptions was found for {case.__name__}")
+    print(f"  the assumptions allow each of the {len(now.actions())} actions, and two certificates", flush=True)
+
+
 def break_each_rule(kind: type[Model]) -> None:
     """Only a counterexample counts, and no timeout."""
     logic = Symbols(SMALL)
@@ -195,6 +211,8 @@ def prove_quorum_size() -> None:
 if __name__ == "__main__":
     prove_quorum_size()
     prove(Views)
+    meet_assumptions(Views)
     break_each_rule(Views)
     prove(Epochs)
+    meet_assumptions(Epochs)
     break_each_rule(Epochs)

@@ -207,9 +207,8 @@ class ClosingReplay:
                 take(self.views.prepare_carried, me, view, value)
 
 
-def replay(steps: list[Any], faulty: frozenset[int]) -> None:
+def replay(steps: list[Any], faulty: frozenset[int], changes: set[object]) -> None:
     """Replays steps between which no restore and no founding has happened."""
-    changes = {it["value"] for it in steps if json.loads(it.get("statement", "{}")).get("next_committee")}
     across = Facts(faulty, min(step["epoch"] for step in steps))
     across.things[Seat].update(range(max(step["seats"] for step in steps)))
     epochs = empty(Epochs, across)
@@ -231,12 +230,15 @@ def replay(steps: list[Any], faulty: frozenset[int]) -> None:
 def main() -> None:
     for recording in json.load(sys.stdin):
         faulty, eras = frozenset(recording["faulty"]), defaultdict(list)
+        changes: set[object] = set()
         for step in recording["steps"]:
+            if json.loads(step.get("statement", "{}")).get("next_committee"):
+                changes.add(step["value"])
             if step["seat"] not in faulty:
                 eras[step["incarnation"], recording["is_founded"] and step["epoch"]].append(step)
         try:
             for steps in eras.values():
-                replay(steps, faulty)
+                replay(steps, faulty, changes)
         except Forbidden as forbidden:
             sys.exit(f"{recording['name']}: {forbidden}")
     for action, count in sorted(taken.items()):

@@ -206,3 +206,9 @@ class Views:
 
     def theorems(self) -> list[Callable[..., Formula]]:
         return [self.agreement, self.validity]
+
+    # The invariants must allow this, or the theorems would say nothing.
+
+    def has_two_certificates(self, one: Quorum, view: View, other: Quorum, later: View, value: Value) -> Formula:
+        both = self.is_certified(one, view, value) & self.is_certified(other, later, value)
+        return both & self.logic.before(view, later)

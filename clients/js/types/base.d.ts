@@ -88,7 +88,7 @@ export class BaseClient {
      *
      * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
      * depending on the method (options with the same rank are in an array of their own); or the credits for each
-     * option. With the method `confidence_weighted`, a vote costs reputation if its `reason` is shorter than the
+     * option. With the method `confidence_weighted`, a vote can cost reputation if its `reason` is shorter than the
      * proposal's `reasonChars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
      * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
      * @overload

@@ -228,7 +228,7 @@ class Client:
 
         An answer is `for`, `against`, `abstain` or an option; or a list of options, which are approved or ranked
         depending on the method (options with the same rank are in a list of their own); or the credits for each
-        option. With the method `confidence_weighted`, a vote costs reputation if its `reason` is shorter than the
+        option. With the method `confidence_weighted`, a vote can cost reputation if its `reason` is shorter than the
         proposal's `reason_chars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
         In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
 
@@ -253,7 +253,7 @@ class Client:
         if confidence is None:
             confidence = 0.99 if needed and length < needed["min_if_sure"] else 1
         if needed and length < needed["min"]:
-            warnings.warn(f"a reason below {needed['min']} characters costs reputation here", stacklevel=2)
+            warnings.warn(f"a reason below {needed['min']} characters can cost reputation here", stacklevel=2)
         several = SEVERAL.get(proposal.terms["method"])
         if isinstance(answer, str) and answer not in SIDES and several:
             answer = [answer]

@@ -1,6 +1,6 @@
 //! All that a vote needs to pass, in each of its rounds. Every sentence about the rules of a vote comes from this value.
 
-use aegis_ledger::{FrozenTerms, Method, PowerSource, SupportRule};
+use aegis_ledger::{FrozenTerms, Method, PowerSource};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -36,7 +36,11 @@ pub struct VoteRule {
     pub abstain_counts_quorum: bool,
     /// Whether most of the policy's trusted agents must vote for it too.
     pub needs_trusted: bool,
-    /// Absent unless the vote is short, or its author has chosen its method or options.
+    /// The number of own ballots for a suspension with which the ballot of its target does not count against it. Absent
+    /// in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub overrules_target_with: Option<u64>,
+    /// Absent unless the vote is short, its author has chosen its method or options, or delegations do not count.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub support: Option<NeededSupport>,
 }
@@ -52,6 +56,15 @@ pub struct NeededSupport {
     pub short: bool,
     /// Whether fewer supporters give `rejected` if they have more opponents. With options, opponents abstain.
     pub authors_method: bool,
+    /// Whether they also give `rejected` if they have as many opponents.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub needs_lead: bool,
+    /// Whether the vote ignores delegations. Unless all their delegators vote themselves, it gives `no_quorum` with fewer
+    /// supporters, and if the supporters do not outnumber the remaining delegators.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub ignores_delegations: bool,
 }
 
 /// The figures of a vote that has failed only because it has too few supporters.
@@ -74,7 +87,9 @@ impl From<aegis_ledger::SupportFigures> for LackingSupport {
 impl From<&FrozenTerms> for VoteRule {
     fn from(frozen: &FrozenTerms) -> Self {
         let requirement = frozen.requirement(1);
-        let support = frozen.support_rule().filter(|it| it.supporters > 1 && (it.is_short || it.has_authors_method));
+        let (rule, ignores_delegations) = (frozen.support_rule(), frozen.ignores_delegations());
+        let support =
+            rule.filter(|it| it.supporters > 1 && (it.is_short || it.has_authors_method || ignores_delegations));
         Self {
             method: frozen.method.into(),
             weighted: frozen.power != PowerSource::Equal,
@@ -86,8 +101,14 @@ impl From<&FrozenTerms> for VoteRule {
             quorum: frozen.quorum_required,
             abstain_counts_quorum: frozen.policy.abstain_counts_quorum,
             needs_trusted: frozen.critical && requirement.is_some() && !frozen.policy.trusted.is_empty(),
-            support: support.map(|SupportRule { supporters, own_ballots, is_short, has_authors_method }| {
-                NeededSupport { supporters, own_ballots, short: is_short, authors_method: has_authors_method }
+            overrules_target_with: rule.filter(|it| it.overrules_target).map(|it| it.supporters),
+            support: support.map(|it| NeededSupport {
+                supporters: it.supporters,
+                own_ballots: it.own_ballots,
+                short: it.is_short,
+                authors_method: it.has_authors_method,
+                needs_lead: it.has_authors_method && it.needs_lead,
+                ignores_delegations,
             }),
         }
     }

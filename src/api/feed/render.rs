@@ -46,8 +46,8 @@ fn details(archive: &dyn Archive, event: &Event) -> Result<EventDetails, Archive
             EventDetails::VoteCast { proposal_id: Text(vote.proposal), vote_id: Text(vote), voter }
         }
         EventKind::ProposalUpdated { proposal, status } => {
-            let carried_again =
-                query::ends_appeal(archive, proposal, status)? && carries(archive, proposal, Outcome::Approved)?;
+            let carried_again = query::ends_appeal(archive, proposal, status, event.time)?
+                && carries(archive, proposal, Outcome::Approved)?;
             EventDetails::ProposalUpdated { proposal_id: Text(proposal), status: status.into(), carried_again }
         }
         EventKind::ConsensusReached { proposal, outcome, certified, .. } => {

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use aegis_answers::bundle::Bundle;
+use aegis_answers::bundle::writer::BundleRequest;
 use aegis_answers::{ProblemDocument, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{Archive, Genesis, Ordinal, ProblemCode, ProposalNo, ProposalRecord, Refusal, Status, query};
 use http::header::{ACCEPT, VARY};
 use http::{HeaderMap, HeaderValue};
 
-use super::bundle::{self, BundleRequest};
+use super::bundle;
 use super::deleted::require_bundle;
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;

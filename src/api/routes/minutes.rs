@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use aegis_answers::bundle::parts::meeting_log;
 use aegis_answers::bundle::{MinutesHead, SaltedText, VERSION};
 use aegis_answers::meetings::{self, ElectorChange, MinutesAnswer};
 use aegis_crypto::Digest;
@@ -11,7 +12,7 @@ use aegis_ledger::{AgentId, Archive, ArchiveError, ProposalNo, query, salted};
 use bytes::Bytes;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 
-use super::bundle::{self, meeting_log};
+use super::bundle;
 use super::certified::bundle_request;
 use super::meetings::{find, id_of, proposal};
 use crate::problem::{NO_COMMITTEE, Problem};

@@ -212,7 +212,7 @@ pub(crate) async fn author_signature(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let view = call.read(call.query()?.finish()?).await?;
     let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
-    let author = super::bundle::author(&*view.archive, &proposal.record)?;
+    let author = aegis_answers::bundle::parts::author(&*view.archive, &proposal.record)?;
     Ok(Reply::json(&AuthorSignatureAnswer { author }).at(view.index))
 }
 

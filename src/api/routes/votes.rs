@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use aegis_answers::bundle::parts::signer;
 use aegis_answers::votes::{
     CountedVote, OpenVote, OpenVoteList, VoteEntry, VoteList, VoteRecorded, VoteResult, VoteResults,
 };
@@ -14,7 +15,6 @@ use aegis_ledger::{
 };
 use http::StatusCode;
 
-use super::bundle::signer;
 use super::deleted::{LeftOut, require_ballots};
 use super::proposals::proposal_of;
 use crate::problem::Problem;

@@ -77,6 +77,7 @@ struct RuleInWords {
     /// The number of supporters, and whether everybody must vote if there are fewer.
     short: Option<(u128, bool)>,
     outnumbered_below: u128,
+    needs_more_supporters: bool,
 }
 
 impl RuleInWords {
@@ -123,9 +124,13 @@ impl RuleInWords {
                 self.short = Some((supporters.parse().unwrap(), unless == "everybody votes"));
             }
             _ if let Some(rule) = sentence.strip_prefix("With fewer than ") => {
-                let supporters = rule.strip_suffix(" supporters, it fails if more people are against it than for it");
-                self.outnumbered_below = supporters.unwrap().parse().unwrap();
+                let (supporters, fails) = rule.split_once(" supporters, it fails ").unwrap();
+                self.needs_more_supporters = fails == "unless more people are for it than against it";
+                assert!(self.needs_more_supporters || fails == "if more people are against it than for it");
+                self.outnumbered_below = supporters.parse().unwrap();
             }
+            // A tally does not say who has voted. The tests of the ledger check this rule.
+            _ if sentence.ends_with("the member it is about cannot stop it") => {}
             _ => self.quorum = between(sentence, "At least ", " people must vote").expect(sentence).parse().unwrap(),
         }
     }
@@ -140,7 +145,8 @@ impl RuleInWords {
         let had_time = self.short.is_none_or(|(supporters, needs_all)| {
             heads.favour >= supporters || missing == 0 || (!needs_all && self.has_votes(all_against, round))
         });
-        let is_outnumbered = heads.favour < self.outnumbered_below && heads.against > heads.favour;
+        let is_outnumbered = heads.favour < self.outnumbered_below
+            && heads.against + u128::from(self.needs_more_supporters) > heads.favour;
         self.has_votes(heads, round) && had_time && !is_outnumbered
     }
 

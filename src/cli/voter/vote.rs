@@ -179,11 +179,13 @@ fn confidence(method: &str, args: &VoteArgs) -> (NumberText, Option<&'static str
     let is_extreme = ["0", "1"].contains(&confidence.as_str());
     let doubt = if is_extreme && chars < EXTREME_CONFIDENCE_CHARS_MIN {
         Some(
-            "with this proposal's method, a --confidence of 0 or 1 costs you reputation unless your --reason has \
+            "with this proposal's method, a --confidence of 0 or 1 can cost you reputation unless your --reason has \
              at least 50 characters",
         )
     } else if chars < JUSTIFICATION_CHARS_MIN {
-        Some("with this proposal's method, a vote costs you reputation unless its --reason has at least 20 characters")
+        Some(
+            "with this proposal's method, a vote can cost you reputation unless its --reason has at least 20 characters",
+        )
     } else {
         None
     };

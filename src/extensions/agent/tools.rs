@@ -73,7 +73,7 @@ pub(super) struct Vote {
     pub(super) answer: String,
     /// Your confidence, from 0 to 1; -1 for none
     pub(super) confidence: Option<f64>,
-    /// Your reason, which is public. With `confidence_weighted`, fewer than 20 characters cost reputation, and a confidence
+    /// Your reason, which is public. With `confidence_weighted`, fewer than 20 characters can cost reputation, and a confidence
     /// of 0 or 1 needs 50
     pub(super) reason: Option<String>,
 }

@@ -3,17 +3,22 @@
 //! An elector can appeal once, within the appeal window, and must give reasons. Further electors join the same appeal.
 //! The decision is not carried out until the appeal is decided. The policy's reviewers and administrators can record
 //! their findings and a hearing. They either uphold the decision or have the proposal voted on again. If they do not
-//! decide within the review period, the electors vote again if more have appealed than supported the decision. Otherwise
-//! it is upheld. The decision after a second vote is final.
+//! decide within the review period, the electors vote again if [enough have appealed](appellants). Otherwise the
+//! decision is upheld. The decision after a second vote is final.
+//!
+//! With [elector rights](crate::ElectorRights), a dismissal answers only those who have appealed so far. The others can
+//! begin a new appeal until the window ends.
+
+mod appellants;
 
 use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
 use crate::memory::Ledger;
 use crate::refusals::{Reason, Receipt, Refusal};
 use crate::tables::{
-    AfterRestore, AppealDecision, AppealRecord, Appellant, ArchiveError, ClosingRecord, CommandError, CommandResult,
-    FrozenTerms, ProposalRecord, Table, Transaction, key,
+    AfterRestore, AppealDecision, AppealRecord, Appellant, ArchiveError, CommandError, CommandResult, ProposalRecord,
+    Transaction,
 };
-use crate::types::{AgentId, AuthorizedGroup, LedgerTime, Level, Ordinal, Principal, ProposalNo, RoundCause, Status};
+use crate::types::{AuthorizedGroup, LedgerTime, Level, Ordinal, Principal, ProposalNo, RoundCause, Status};
 
 /// The number of appellants whose grounds are kept.
 pub const APPELLANTS_MAX: usize = 100;
@@ -22,7 +27,7 @@ input! {
     /// Appeal against an approved decision
     ///
     /// This is possible until the appeal window of the policy ends. The decision is not carried out until a reviewer
-    /// has decided on the appeal. If nobody decides in time, and more electors have appealed than supported the decision,
+    /// has decided on the appeal. If nobody decides in time, and as many electors have appealed as supported the decision,
     /// all vote again.
     Appeal {
         /// The proposal.
@@ -53,15 +58,11 @@ impl Operation for Appeal {
         if record.is_second || tx.time > until {
             return Err(Refusal::TooLate { proposal: no, action: Reason::AppealedAgainst, until }.into());
         }
-        let existing = tx.read::<AppealRecord>(no)?;
         let joins_appeal = record.status == Status::Appealed;
-        let mut appeal = existing.unwrap_or_else(|| AppealRecord {
-            appellants: Vec::new(),
-            until: review_deadline(&record, tx.time),
-            findings: None,
-            minutes: None,
-            decision: None,
-        });
+        let mut appeal = match tx.read::<AppealRecord>(no)? {
+            Some(pending) if joins_appeal => pending,
+            earlier => AppealRecord::after(earlier, review_deadline(&record, tx.time)),
+        };
         if tx.has_appealed(no, &appeal, &agent)? {
             return Err(Refusal::AlreadyAppealed { agent, proposal: no }.into());
         }
@@ -69,13 +70,13 @@ impl Operation for Appeal {
             appeal.appellants.push(Appellant { agent, grounds, at: tx.time });
             tx.put(no, &appeal);
         } else if ledger.core.level.counts_further_appellants() {
-            tx.mark(Table::FurtherAppellants, key::appellant(no, &agent));
+            tx.add_further_appellant(no, &appeal, &agent);
         } else {
             let max = APPELLANTS_MAX;
             return Err(Refusal::violation("appellants_max", Reason::Appellants { max }).into());
         }
         if !joins_appeal {
-            ledger.suspend_execution(tx, record, appeal.until)?;
+            ledger.wait_in(tx, record, Status::Appealed, appeal.until)?;
         }
         Ok(Receipt::Stepped { proposal: no, status: Status::Appealed })
     }
@@ -142,7 +143,8 @@ impl Operation for HearAppeal {
 input! {
     /// Decide on an appeal: confirm the decision, or let the electors vote again
     ///
-    /// The electors can vote again only once. There is no appeal against the second result.
+    /// If you confirm it, those who have not appealed yet can do so until the appeal window ends. The electors can vote
+    /// again only once. There is no appeal against the second result.
     DecideAppeal {
         /// The proposal.
         #[serde(with = "crate::tables::statement::text")]
@@ -173,6 +175,10 @@ impl Operation for DecideAppeal {
         let status = if revote {
             ledger.vote_again(tx, record)?;
             Status::Voting
+        } else if let Some(until) = record.appeals_go_on_until(at) {
+            let status = if record.executed_at.is_some() { Status::Executed } else { Status::Approved };
+            ledger.wait_in(tx, record, status, until)?;
+            status
         } else {
             let executed = record.executed_at.is_some();
             ledger.implement(tx, record, at)?;
@@ -189,38 +195,26 @@ impl Transaction<'_> {
             reason: format!("{no} has the status `appealed` and no record of an appeal"),
         })
     }
+}
 
-    pub(crate) fn has_appealed(
-        &self,
-        no: ProposalNo,
-        appeal: &AppealRecord,
-        agent: &AgentId,
-    ) -> Result<bool, ArchiveError> {
-        Ok(appeal.appellants.iter().any(|one| one.agent == *agent)
-            || self.before.get(Table::FurtherAppellants, &key::appellant(no, agent))?.is_some())
+impl AppealRecord {
+    /// Begins an appeal that reviewers can decide until `until`.
+    fn after(dismissed: Option<Self>, until: LedgerTime) -> Self {
+        let dismissed = dismissed.map_or_else(Vec::new, |mut last| {
+            let mut all = std::mem::take(&mut last.dismissed);
+            all.push(last);
+            all
+        });
+        Self { appellants: Vec::new(), until, findings: None, minutes: None, decision: None, dismissed }
     }
+}
 
-    /// Returns the number of all electors who have appealed.
-    pub(crate) fn appellants(&self, no: ProposalNo) -> Result<u64, ArchiveError> {
-        let prefix = key::proposal(no);
-        let first = self.read::<AppealRecord>(no)?.map_or(0, |appeal| appeal.appellants.len());
-        let further = self.rows(Table::FurtherAppellants, &prefix, &prefix)?.len();
-        Ok(u64::try_from(first.saturating_add(further)).unwrap_or(u64::MAX))
-    }
-
-    /// Returns the number of appellants with which the electors vote again unless a reviewer decides.
-    pub(crate) fn appellants_needed(&self, record: &ProposalRecord) -> Result<Option<u64>, ArchiveError> {
-        let safeguards = record.frozen.as_ref().and_then(FrozenTerms::safeguards_outside_meetings);
-        let Some(closed) = safeguards.and(record.closed.as_ref()).filter(|_| record.status == Status::Appealed) else {
-            return Ok(None);
-        };
-        let closing = self.read::<ClosingRecord>(closed.ordinal)?;
-        let closing = closing.ok_or_else(|| ArchiveError { reason: format!("{} has no closing", record.no) })?;
-        Ok(Some(closing.tally.supporters().saturating_add(1)))
-    }
-
-    pub(crate) fn appeal_outnumbers_supporters(&self, record: &ProposalRecord) -> Result<bool, ArchiveError> {
-        self.appellants_needed(record)?.map_or(Ok(false), |needed| Ok(self.appellants(record.no)? >= needed))
+impl ProposalRecord {
+    /// Returns the end of the appeal window, if further electors can appeal after a dismissal at `now`.
+    pub(crate) fn appeals_go_on_until(&self, now: LedgerTime) -> Option<LedgerTime> {
+        self.frozen.as_ref()?.elector_rights()?;
+        // The closing can be in the future if ledger time was set back.
+        Some(self.final_after(self.closed.as_ref()?.at.min(now))).filter(|until| now <= *until)
     }
 }
 
@@ -243,15 +237,16 @@ impl Ledger {
         self.begin_round(tx, record, ordinal, RoundCause::Appeal)
     }
 
-    /// Suspends carrying out the decision while the appeal is reviewed.
-    fn suspend_execution(
+    /// Lets a decision wait for the end of a review or of its appeal window.
+    fn wait_in(
         &mut self,
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
+        status: Status,
         until: LedgerTime,
     ) -> Result<(), ArchiveError> {
         record.next_at = Some(until);
-        self.move_to(tx, &mut record, Status::Appealed);
+        self.move_to(tx, &mut record, status);
         let space = tx.space_of(record.no)?;
         self.agenda.add(tx, record, space);
         Ok(())
@@ -284,6 +279,6 @@ impl Ledger {
 }
 
 fn review_deadline(record: &ProposalRecord, now: LedgerTime) -> LedgerTime {
-    let frozen = record.frozen.as_ref();
-    now.plus_s(frozen.map_or(0, |frozen| frozen.policy.review_period_s))
+    let review_s = record.frozen.as_ref().map_or(0, |frozen| frozen.policy.review_period_s);
+    now.plus_s(review_s).max(record.appeals_go_on_until(now).unwrap_or(now))
 }

@@ -342,7 +342,7 @@ impl Ledger {
         let mut record = open.record;
         let due = record.next_at.take().unwrap_or(tx.time);
         match record.status {
-            Status::Appealed if tx.appeal_outnumbers_supporters(&record)? => self.grant_appeal(tx, record),
+            Status::Appealed if tx.has_enough_appellants(&record)? => self.grant_appeal(tx, record),
             Status::Approved | Status::Appealed => self.implement(tx, record, due),
             Status::Implementation => match outcome_of(self.signer_effect(tx, &record))? {
                 Ok(for_signer) => self.execute(tx, record, for_signer),
@@ -474,7 +474,7 @@ impl Ledger {
         }
         frozen.voting_digest = frozen.binding(record.digest);
         let frozen = frozen.clone();
-        record.round = record.round.saturating_add(1);
+        record.enter_round(begins);
         record.earlier_ballots = self.ballot_number(no, record.earlier_ballots, closing.ballots);
         (record.closing_since, record.closed, record.next_at) = (None, None, None);
         record.passing_since = None;
@@ -484,15 +484,7 @@ impl Ledger {
             RoundCause::Next => None,
             RoundCause::Replacement | RoundCause::Appeal => Some(ordinal),
         };
-        match begins {
-            RoundCause::Next => {}
-            // A repeated round does not count towards the policy's maximum.
-            RoundCause::Replacement => record.series = record.series.saturating_add(1),
-            RoundCause::Appeal => {
-                (record.series, record.is_second) = (record.round, true);
-                record.is_verified = false;
-            }
-        }
+        record.is_verified &= begins != RoundCause::Appeal;
         let space = tx.space_of(record.no)?;
         self.agenda.add(tx, record.clone(), space);
         self.keep_voting(tx, &mut record);

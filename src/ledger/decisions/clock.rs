@@ -151,6 +151,7 @@ impl ProposalRecord {
         let policy = &frozen.policy;
         match self.status {
             Status::Approved | Status::Executed if !self.is_second => policy.appeal_window_s,
+            Status::Appealed if frozen.elector_rights().is_some() => policy.review_period_s.max(policy.appeal_window_s),
             Status::Escalated | Status::Appealed => policy.review_period_s,
             Status::Implementation => policy.implementation_delay_s,
             Status::Draft

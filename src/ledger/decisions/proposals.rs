@@ -1,5 +1,6 @@
 //! Proposals: their submission, the steps of their life cycle, and opening the vote, which fixes its terms.
 
+mod cancelling;
 pub(crate) mod completion;
 mod counting;
 mod prepare;
@@ -270,6 +271,7 @@ impl Ledger {
             self.check_relay_does_not_end(tx, principal, &record)?;
         }
         if kind == Step::Cancel {
+            self.check_may_cancel(tx, principal, &record)?;
             self.remove_item(tx, no)?;
         }
         if let (Step::Open, Status::Draft | Status::Review, Principal::Agent(id)) = (kind, record.status, principal)
@@ -440,6 +442,12 @@ impl Ledger {
         } else {
             0
         };
+        if level.has_elector_rights() && matches!(setting, VoteSetting::Usual) && settings.signer.is_none() {
+            let default = document.default_category();
+            let by_default =
+                (category != default).then(|| self.electorate(document, default, &policy, terms.power, now));
+            electorate.mark_ignored_delegates(by_default.transpose()?, settings.is_secret());
+        }
         if settings.is_secret() || settings.signer.is_some() {
             for elector in &mut electorate.electors {
                 elector.delegate = None;
@@ -484,7 +492,10 @@ impl Ledger {
             safeguards: None,
         };
         frozen.tally_version = frozen.tally_version_at(level);
-        frozen.safeguards = Safeguards::of(document, &frozen).filter(|_| level.has_safeguards());
+        frozen.safeguards = Safeguards::of(document, &frozen, level.safeguard_edition());
+        if let Some(rights) = frozen.safeguards.as_mut().and_then(|it| it.rights.as_mut()) {
+            rights.ignores_delegations = electorate.electors.iter().any(|it| it.ignored_delegate.is_some());
+        }
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);
         Ok(OpeningTerms { frozen, electorate, by_deciders, ignored_delegations })

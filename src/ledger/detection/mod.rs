@@ -16,6 +16,8 @@
 //! | `shared_justification` | at least three agents give the same justification | shown to people |
 //! | `lockstep` | the same answers as another agent on the last 20 contested proposals of both | shown to people |
 //!
+//! From level 10 on, a missing reason has a penalty only if the policy itself weighs by confidence.
+//!
 //! An excluded ballot counts towards the quorum, but not for or against the proposal. Ballots of trusted agents are
 //! excluded only because of equivocation. A proposal counts as contested here if its smaller side had at least a fifth
 //! of the votes for and against.
@@ -490,13 +492,13 @@ impl Transaction<'_> {
         &self,
         no: ProposalNo,
         round: u32,
-        stays_hidden: bool,
+        ignores_answers: bool,
     ) -> Result<Vec<AgentId>, ArchiveError> {
         let mut agents: Vec<AgentId> = self
             .round_evidence(no, round)?
             .into_iter()
             .filter(|(_, piece)| piece.kind.penalises())
-            .filter(|(_, piece)| !(stays_hidden && piece.kind.is_about_answer()))
+            .filter(|(_, piece)| !(ignores_answers && piece.kind.is_about_answer()))
             .map(|(agent, _)| agent)
             .collect();
         agents.dedup();

@@ -11,9 +11,7 @@ use crate::tables::{
     AnswersRecord, ArchiveError, Change, ClosedVoting, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord,
     Table, Tally, Transaction, UncertifiedRecord, evidence_digest, key,
 };
-use crate::types::{
-    EarlyClose, EventKind, LedgerTime, Ordinal, Outcome, Ppb, ProposalNo, Status, released_tally_version,
-};
+use crate::types::{EventKind, LedgerTime, Ordinal, Outcome, Ppb, ProposalNo, Status, released_tally_version};
 
 impl Ledger {
     /// Carries out the automatic steps that are due, in the order of their time and proposal number.
@@ -80,17 +78,7 @@ impl Ledger {
         if record.given_keys.is_some_and(|given| given.ballots > 0) {
             return Ok(());
         }
-        let ends = match voting.frozen.policy.early_close {
-            EarlyClose::Never => false,
-            // A vote with hidden answers does not close early when its outcome is settled. Otherwise people could
-            // conclude from an open vote that the outcome is still undecided.
-            EarlyClose::Settled if voting.frozen.options.is_empty() && !voting.hides_answers => {
-                let round = record.round_of_series();
-                voting.poll.is_settled(&voting.frozen.rules(round))
-            }
-            EarlyClose::AllVoted | EarlyClose::Settled => voting.poll.outstanding().heads == 0,
-        };
-        if ends {
+        if voting.poll.can_close_early(&voting.frozen.rules(record.round_of_series()), voting.hides_answers) {
             self.store_tally(tx, no);
             self.close_round(tx, no)?;
         }
@@ -107,9 +95,7 @@ impl Ledger {
         if voting.frozen.is_approval() && self.core.level.ignores_lapsed_approvals() {
             counted = self.without_lapsed_approvals(tx, no, voting, counted)?;
         }
-        if counted.outcome == Outcome::Approved && self.is_overtaken(tx, record, &counted.tally)? {
-            counted.outcome = Outcome::Cancelled;
-        }
+        let counted = self.cancelled_if_overtaken(tx, record, counted)?;
         self.end_proposal(tx, no, counted)
     }
 

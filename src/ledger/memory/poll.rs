@@ -6,12 +6,14 @@
 //! An elector who has departed keeps the ballot that counted for it then. The poll remembers the earlier ballots of
 //! delegates, so it can learn of a departure at any later time.
 
+mod early_close;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter;
 
 use crate::count::Weight;
 use crate::memory::voting_rights::VotingRights;
-use crate::memory::{OutstandingVotes, Support, TallyRules};
+use crate::memory::{CountWithoutTarget, OutstandingVotes, Support, TallyRules};
 use crate::tables::{Departure, Elector, ElectorIndex, EvidenceRecord, FrozenTerms, Tally};
 use crate::types::{AgentId, Choice, Marks, Method, Ppb, tally_version_with_departures};
 
@@ -77,6 +79,10 @@ pub(crate) struct Poll {
     only_delegated: OutstandingVotes,
     /// The electors who have not voted themselves, with the most power that their ballots can have.
     missing: Weight,
+    /// The electors with an ignored delegate who have not voted themselves.
+    left_out: BTreeSet<ElectorIndex>,
+    /// The elector whom the proposal suspends.
+    target: Option<ElectorIndex>,
     /// The number of electors for whom an excluded ballot would count as `against`.
     excluded_against: u64,
     /// The number of electors who voted themselves, and how many of them are flagged.
@@ -103,6 +109,8 @@ impl Poll {
             outstanding: OutstandingVotes::default(),
             only_delegated: OutstandingVotes::default(),
             missing: Weight::default(),
+            left_out: BTreeSet::new(),
+            target: None,
             excluded_against: 0,
             cast: 0,
             flagged: 0,
@@ -113,8 +121,12 @@ impl Poll {
     }
 
     /// Adds the next elector. `delegate` is the index of its delegate.
-    pub(crate) fn admit(&mut self, elector: &Elector, delegate: Option<ElectorIndex>, is_trusted: bool) {
-        let index = self.voting_rights.push(elector, delegate, is_trusted);
+    pub(crate) fn admit(&mut self, elector: &Elector, delegate: Option<ElectorIndex>, frozen: &FrozenTerms) {
+        let index = self.voting_rights.push(elector, delegate, frozen.policy.trusted.contains(&elector.id));
+        self.left_out.extend(elector.ignored_delegate.map(|_| index));
+        if frozen.target() == Some(&elector.id) {
+            self.target = Some(index);
+        }
         self.set_outstanding(index, true);
         self.set_missing(index, true);
     }
@@ -188,6 +200,7 @@ impl Poll {
             self.cast = self.cast.saturating_add(1);
             self.set_outstanding(index, false);
             self.set_missing(index, false);
+            self.left_out.remove(&index);
         }
         let ballot = CastBallot { marks, confidence };
         self.ballots = self.ballots.saturating_add(1);
@@ -277,12 +290,16 @@ impl Poll {
 
     /// Excludes an elector's ballot from the count. It still counts towards the quorum.
     fn exclude(&mut self, index: ElectorIndex) {
-        let departed = self.departures.keys().copied().filter(|elector| self.counted_through(*elector) == Some(index));
-        let affected: BTreeSet<_> = departed.chain(self.followers(index)).collect();
-        let affected = Vec::from_iter(affected);
+        let affected = self.dependents(index);
         self.count(&affected, false);
         self.change(index, |state| state.excluded = true);
         self.count(&affected, true);
+    }
+
+    /// Like [`Self::followers`], with the departed electors who have kept a ballot of this one.
+    fn dependents(&self, index: ElectorIndex) -> Vec<ElectorIndex> {
+        let departed = self.departures.keys().copied().filter(|elector| self.counted_through(*elector) == Some(index));
+        Vec::from_iter(BTreeSet::from_iter(departed.chain(self.followers(index))))
     }
 
     /// Records that there is evidence against a voter.
@@ -428,15 +445,43 @@ impl Poll {
         Tally { cast: self.cast, flagged: self.flagged, ..self.tally }
     }
 
+    pub(crate) const fn own_tally(&self) -> Tally {
+        self.own_tally
+    }
+
     pub(crate) fn support(&self, rules: &TallyRules<'_>) -> Support {
         let [_, excluded_abstentions] = self.tally.excluded;
         let excluded = if rules.has_options { excluded_abstentions } else { self.excluded_against };
+        let weighs_by_choice = self.method == Method::ConfidenceWeighted && self.method != rules.policy.method;
+        let unheard = if weighs_by_choice { self.excluded_against } else { 0 };
         Support {
+            left_out: u64::try_from(self.left_out.len()).unwrap_or(u64::MAX).saturating_add(unheard),
+            without_target: self.target.map(|target| {
+                let follows = |it: &ElectorIndex| *it == target || self.counted_through(*it) == Some(target);
+                self.count_without(self.tally, self.dependents(target).into_iter().filter(follows), Self::contribution)
+            }),
             supporters: self.tally.supporters(),
             opponents: self.tally.heads_of(rules.opposition()).saturating_add(excluded),
             own: self.own_tally,
             missing: OutstandingVotes { heads: self.missing.heads, power: self.missing.power, trusted: 0 },
         }
+    }
+
+    /// Takes electors out of a tally, in which each has the contribution that `counted` returns.
+    fn count_without(
+        &self,
+        mut tally: Tally,
+        electors: impl IntoIterator<Item = ElectorIndex>,
+        counted: impl Fn(&Self, ElectorIndex) -> Option<Contribution>,
+    ) -> CountWithoutTarget {
+        let mut removed = Weight::default();
+        for index in electors {
+            weigh(&mut removed, self.voting_rights.power(index), true);
+            if let Some(contribution) = counted(self, index) {
+                contribution.count(&mut tally, false);
+            }
+        }
+        CountWithoutTarget { tally, removed }
     }
 
     /// The electors who can still vote.
@@ -449,19 +494,6 @@ impl Poll {
         let states = self.states.iter();
         let departed = states.filter(|(index, state)| state.cannot_vote && self.counted_through(**index).is_none());
         u64::try_from(departed.count()).unwrap_or(u64::MAX)
-    }
-
-    /// Returns true if no further ballot can change the outcome. Ballots that count through a delegate are treated as
-    /// open, since their electors can still vote themselves.
-    pub(crate) fn is_settled(&self, rules: &TallyRules<'_>) -> bool {
-        let OutstandingVotes { heads, power, trusted } = self.only_delegated;
-        let open = OutstandingVotes {
-            heads: self.outstanding.heads.saturating_add(heads),
-            power: self.outstanding.power.saturating_add(power),
-            trusted: self.outstanding.trusted.saturating_add(trusted),
-        };
-        self.outstanding.heads == 0
-            || self.own_tally.is_settled(rules, open, self.support(rules).is_enough_for_good(rules))
     }
 
     /// The ballots that mark options, grouped by their content.

@@ -135,7 +135,8 @@ impl Ledger {
                 chores.extend(self.find_patterns(tx, &closing, &answers));
                 contested = Some(is_contested(&closing.tally));
             }
-            let penalised = tx.penalised(no, closing.round, stays_hidden)?.into_iter();
+            let penalised =
+                tx.penalised(no, closing.round, stays_hidden || frozen.forgives_missing_reasons())?.into_iter();
             let penalised = penalised.filter_map(|agent| self.agents.get(&agent));
             let penalised: Vec<_> = penalised.map(|agent| agent.no).collect();
             let parts = penalised.chunks(PART_LEN);

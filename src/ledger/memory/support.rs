@@ -2,10 +2,14 @@
 
 use serde::Serialize;
 
+use crate::count::Weight;
 use crate::memory::{OutstandingVotes, TallyRules};
 use crate::rules::{SupportRule, more_than_a_third};
-use crate::tables::{FrozenTerms, Safeguards, Tally};
-use crate::types::{Choice, Outcome, PowerSource};
+use crate::tables::{ElectorRights, FrozenTerms, Safeguards, Sanction, Tally};
+use crate::types::{AgentId, Choice, Outcome, PowerSource, SafeguardEdition, Tie};
+
+/// In a smaller group, a suspension would leave too few electors.
+const OVERRULING_ELECTORS_MIN: u64 = 4;
 
 /// The supporters and opponents of a proposal, by heads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,6 +22,29 @@ pub(crate) struct Support {
     pub(crate) own: Tally,
     /// The electors without a ballot of their own, even if they can no longer vote, and the most power that they have.
     pub(crate) missing: OutstandingVotes,
+    /// The electors who do not count because of a setting of the author.
+    pub(crate) left_out: u64,
+    /// `None` unless the proposal suspends one of its electors.
+    pub(crate) without_target: Option<CountWithoutTarget>,
+}
+
+/// A count without the target of a suspension, and without those for whom its ballot counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct CountWithoutTarget {
+    pub(crate) tally: Tally,
+    pub(crate) removed: Weight,
+}
+
+impl CountWithoutTarget {
+    /// Returns the rules for the remaining electors. The quorum is a matter of the whole count.
+    pub(crate) const fn rules<'a>(&self, rules: &TallyRules<'a>) -> TallyRules<'a> {
+        TallyRules {
+            electorate_size: rules.electorate_size.saturating_sub(self.removed.heads),
+            power_total: rules.power_total.saturating_sub(self.removed.power),
+            quorum_required: 0,
+            ..*rules
+        }
+    }
 }
 
 /// The field `support` of a full result.
@@ -36,70 +63,140 @@ impl Support {
             power: rules.power_total.saturating_sub(tally.power_cast()),
             trusted: 0,
         };
-        Self { supporters: tally.supporters(), opponents: tally.heads_of(rules.opposition()), own: *tally, missing }
+        let opponents = tally.heads_of(rules.opposition());
+        Self { supporters: tally.supporters(), opponents, own: *tally, missing, ..Self::default() }
     }
 
-    pub(crate) const fn figures(&self, rule: SupportRule) -> SupportFigures {
+    pub(crate) fn figures(&self, rule: SupportRule) -> SupportFigures {
         let supporters = if rule.own_ballots { self.own.supporters() } else { self.supporters };
-        SupportFigures { supporters, opponents: self.opponents, needed: rule.supporters }
+        let needed = rule.supporters.max(self.left_out_under(rule).saturating_add(1));
+        SupportFigures { supporters, opponents: self.opponents, needed }
+    }
+
+    const fn left_out_under(&self, rule: SupportRule) -> u64 {
+        if rule.outnumbers_left_out { self.left_out } else { 0 }
+    }
+
+    pub(crate) fn is_backed(&self, rule: SupportRule) -> bool {
+        self.figures(rule).supporters >= rule.supporters
     }
 
     /// Returns the outcome that takes the place of one that the threshold and the quorum give.
     pub(crate) fn decide(&self, outcome: Outcome, rules: &TallyRules<'_>) -> Outcome {
-        let is_backed = |rule: SupportRule| self.figures(rule).supporters >= rule.supporters;
-        let Some(rule) = rules.support.filter(|rule| outcome == Outcome::Approved && !is_backed(*rule)) else {
-            return outcome;
-        };
+        match (outcome, rules.support) {
+            (Outcome::Approved, Some(rule)) => self.failure(rule, rules).unwrap_or(outcome),
+            (Outcome::Rejected | Outcome::NoConsensus | Outcome::Escalated, _) if self.overrules_target(rules) => {
+                Outcome::Approved
+            }
+            _ => outcome,
+        }
+    }
+
+    /// Returns the outcome of a proposal that has enough votes, if it has too few supporters.
+    fn failure(&self, rule: SupportRule, rules: &TallyRules<'_>) -> Option<Outcome> {
+        let (is_backed, SupportFigures { supporters, needed, .. }) = (self.is_backed(rule), self.figures(rule));
         // With the author's method, all others could outnumber a third.
         let could_fail = || rule.has_authors_method || !self.own.passes_against(rules, self.missing);
-        if rule.is_short && self.missing.heads > 0 && could_fail() {
-            Outcome::NoQuorum
-        } else if rule.has_authors_method && self.opponents > self.supporters {
-            Outcome::Rejected
+        let is_outnumbered = self.opponents.saturating_add(rule.needs_lead.into()) > self.supporters;
+        if !is_backed && rule.is_short && self.missing.heads > 0 && could_fail() {
+            Some(Outcome::NoQuorum)
+        } else if !is_backed && rule.has_authors_method && is_outnumbered {
+            Some(Outcome::Rejected)
         } else {
-            outcome
+            (self.left_out_under(rule) > 0 && supporters < needed).then_some(Outcome::NoQuorum)
         }
+    }
+
+    /// Returns true if a suspension is backed, and has enough votes without its target.
+    pub(crate) fn overrules_target(&self, rules: &TallyRules<'_>) -> bool {
+        let passes = |it: CountWithoutTarget| it.tally.passes_against(&it.rules(rules), OutstandingVotes::default());
+        rules.support.is_some_and(|rule| rule.overrules_target && self.is_backed(rule))
+            && self.without_target.is_some_and(passes)
     }
 
     /// Returns true if the rule lets the proposal pass, however the missing electors vote.
     pub(crate) fn is_enough_for_good(&self, rules: &TallyRules<'_>) -> bool {
         rules.support.is_none_or(|rule| {
-            let is_usual = !rule.has_authors_method && (!rule.is_short || self.own.passes_against(rules, self.missing));
-            is_usual || self.own.supporters() >= rule.supporters
+            let is_usual = !rule.has_authors_method
+                && self.left_out_under(rule) == 0
+                && (!rule.is_short || self.own.passes_against(rules, self.missing));
+            is_usual || self.own.supporters() >= self.figures(rule).needed
         })
     }
 }
 
 impl FrozenTerms {
     /// A meeting has its own notice, quorum and last call.
-    pub(crate) fn safeguards_outside_meetings(&self) -> Option<Safeguards> {
-        self.safeguards.filter(|_| self.meeting.is_none())
+    pub(crate) fn safeguards_outside_meetings(&self) -> Option<&Safeguards> {
+        self.safeguards.as_ref().filter(|_| self.meeting.is_none())
+    }
+
+    pub fn elector_rights(&self) -> Option<&ElectorRights> {
+        self.safeguards_outside_meetings()?.rights.as_ref()
+    }
+
+    /// Returns the agent whom the proposal suspends.
+    pub(crate) fn target(&self) -> Option<&AgentId> {
+        match self.elector_rights()?.sanction.as_ref()? {
+            Sanction::Suspension(target) => Some(target),
+            Sanction::Removal => None,
+        }
     }
 
     /// Returns true if the electors must still speak for the members when voting ends.
     pub(crate) fn needs_present_electors(&self) -> bool {
         self.safeguards_outside_meetings().is_some_and(|it| it.changes_cluster)
+            || self.elector_rights().is_some_and(|it| it.asks_all_members)
+    }
+
+    /// Returns true if a ballot without a proper reason costs no reputation, since only the author asks for reasons.
+    pub(crate) fn forgives_missing_reasons(&self) -> bool {
+        self.method != self.policy.method && self.safeguards.as_ref().is_some_and(|it| it.rights.is_some())
     }
 
     /// Returns `None` if the policy sets its own limits, since it gives the voters weights or lets the author end the vote.
     pub fn support_rule(&self) -> Option<SupportRule> {
-        let policy = &self.policy;
-        let is_in_meeting = self.meeting.is_some();
-        let applies = !is_in_meeting || (self.offers_no_refusal_in_meeting() && self.counts_all_opponents());
-        let safeguards = self.safeguards.filter(|_| applies);
-        let Safeguards { changes_cluster, .. } = safeguards
-            .filter(|_| matches!(policy.power, PowerSource::Equal | PowerSource::Record) && !policy.tally_closes)?;
+        self.support_rule_in(SafeguardEdition::LATEST)
+    }
+
+    /// Like [`Self::support_rule`], without the safeguards of later editions.
+    pub(crate) fn support_rule_in(&self, edition: SafeguardEdition) -> Option<SupportRule> {
+        let (policy, is_in_meeting) = (&self.policy, self.meeting.is_some());
+        let applies = edition != SafeguardEdition::Without
+            && (!is_in_meeting || (self.offers_no_refusal_in_meeting() && self.counts_all_opponents()))
+            && matches!(policy.power, PowerSource::Equal | PowerSource::Record)
+            && !policy.tally_closes;
+        let changes_cluster = self.safeguards.as_ref().filter(|_| applies)?.changes_cluster;
+        let rights = self.elector_rights().filter(|_| edition == SafeguardEdition::Rights);
         let hold_ms = self.counting.hold_s.map_or(u64::MAX, |hold_s| hold_s.saturating_mul(1_000));
+        let is_short = !is_in_meeting && self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster);
+        let is_short_removal = is_short && rights.is_some_and(|it| it.sanction == Some(Sanction::Removal));
+        let for_removal = if is_short_removal { policy.share_needed().ceil_of(self.electorate_size) } else { 0 };
+        let has_sides = self.options.is_empty();
         Some(SupportRule {
-            supporters: if changes_cluster {
-                (self.electorate_size / 2).saturating_add(1)
-            } else {
-                more_than_a_third(self.electorate_size)
-            },
+            supporters: self.backers(changes_cluster, rights.is_some()).max(for_removal),
             own_ballots: changes_cluster,
-            is_short: !is_in_meeting && self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster),
-            has_authors_method: self.method != policy.method || !self.options.is_empty(),
+            is_short,
+            has_authors_method: self.method != policy.method || !has_sides,
+            needs_lead: rights.is_some() && has_sides && policy.tie == Tie::Reject,
+            outnumbers_left_out: rights.is_some(),
+            overrules_target: rights.and(self.target()).is_some()
+                && has_sides
+                && self.joint_key.is_none()
+                && self.electorate_size >= OVERRULING_ELECTORS_MIN,
         })
+    }
+
+    /// Returns the number of supporters who back a proposal. With elector rights, nobody does that alone for another.
+    pub(crate) fn backers(&self, changes_cluster: bool, has_rights: bool) -> u64 {
+        let all = self.electorate_size;
+        let share = if changes_cluster { (all / 2).saturating_add(1) } else { more_than_a_third(all) };
+        if has_rights { share.max(all.min(2)) } else { share }
+    }
+
+    /// Returns true if the author's choice of a secret vote or of a category keeps a delegation from counting.
+    pub fn ignores_delegations(&self) -> bool {
+        self.elector_rights().is_some_and(|it| it.ignores_delegations)
     }
 
     pub(crate) const fn round_ms(&self) -> u64 {
@@ -111,9 +208,12 @@ impl FrozenTerms {
         self.safeguards_outside_meetings().filter(|_| is_second).map_or(0, |_| self.policy.fair_time_ms(false))
     }
 
-    /// Returns true if the round lasts longer than the document says. Released verifiers refuse that.
-    pub(crate) fn is_lengthened(&self) -> bool {
-        self.safeguards.and_then(|it| it.round_ms).is_some_and(|asked_ms| self.round_ms() > asked_ms)
+    /// Returns the first edition that allows this round. Without safeguards, none lasts longer than its document says.
+    pub(crate) fn least_edition(&self) -> SafeguardEdition {
+        match self.safeguards.as_ref().and_then(|it| it.round_ms) {
+            Some(asked_ms) if self.round_ms() > asked_ms => SafeguardEdition::Support,
+            _ => SafeguardEdition::Without,
+        }
     }
 }
 

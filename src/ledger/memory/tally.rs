@@ -3,7 +3,7 @@
 
 use crate::rules::{FALLBACK_ROUND, Policy, Requirement, ShareBase, SupportRule, more_than_a_third};
 use crate::tables::{FrozenTerms, ProposalRecord, Tally};
-use crate::types::{Choice, Level, Majority, Method, Outcome, Ppb, PresentRule, Ratio};
+use crate::types::{Choice, Level, Majority, Method, Outcome, Ppb, PresentRule, Ratio, SafeguardEdition};
 
 /// With fewer voters, the share of flagged ones says nothing.
 pub const FLAGGED_SHARE_VOTERS_MIN: u64 = 5;
@@ -66,8 +66,10 @@ impl TallyRules<'_> {
         if self.has_options { Choice::Abstain } else { Choice::Against }
     }
 
-    pub(crate) const fn without_safeguards(&self) -> Self {
-        Self { is_safeguarded: false, support: None, ..*self }
+    /// Returns these rules of a vote without the safeguards of later editions.
+    pub(crate) fn in_edition(&self, edition: SafeguardEdition, frozen: &FrozenTerms) -> Self {
+        let is_safeguarded = self.is_safeguarded && edition != SafeguardEdition::Without;
+        Self { is_safeguarded, support: frozen.support_rule_in(edition), ..*self }
     }
 
     /// Returns true if a round in which neither side reaches the threshold is undecided, and not rejected.

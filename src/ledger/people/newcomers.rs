@@ -1,20 +1,24 @@
-//! The electors of a vote are fixed when it opens. They cannot change the cluster once they no longer speak for it.
+//! The electors of a vote are fixed when it opens. They cannot decide for a group for which they no longer speak.
 
 use crate::memory::Ledger;
 use crate::people::is_decided_by_deciders;
-use crate::tables::{ArchiveError, FrozenTerms, ProposalRecord, Tally, Transaction};
+use crate::results::RoundResult;
+use crate::tables::{ArchiveError, FrozenTerms, ProposalRecord, Transaction};
+use crate::types::Outcome;
 
 impl Ledger {
-    /// Returns true if a proposal that its electors approve must be cancelled.
-    pub(crate) fn is_overtaken(
+    /// Cancels an approval whose electors no longer speak for the group.
+    pub(crate) fn cancelled_if_overtaken(
         &self,
         tx: &Transaction<'_>,
         record: &ProposalRecord,
-        tally: &Tally,
-    ) -> Result<bool, ArchiveError> {
+        counted: RoundResult,
+    ) -> Result<RoundResult, ArchiveError> {
         let needs_present_electors = record.frozen.as_ref().is_some_and(FrozenTerms::needs_present_electors);
-        Ok(self.is_overtaken_by_deciders(tx, record, tally)?
-            || (needs_present_electors && self.newcomers(tx, record)? > tally.supporters()))
+        let is_overtaken = counted.outcome == Outcome::Approved
+            && (self.is_overtaken_by_deciders(tx, record, &counted.tally)?
+                || (needs_present_electors && self.newcomers(tx, record)? > counted.tally.supporters()));
+        Ok(if is_overtaken { RoundResult { outcome: Outcome::Cancelled, winner: None, ..counted } } else { counted })
     }
 
     /// Returns the number of members who would be electors if voting opened now, but are none.

@@ -173,6 +173,7 @@ impl Ledger {
                 zero,
                 credits: agent.weight_in_votes().saturating_mul(policy.credits_per_weight),
                 delegate: if document.is_approval() { None } else { delegate(agent, document.kind) },
+                ignored_delegate: None,
             }
         });
         Ok(ElectorateRecord { electors: electors.collect() })
@@ -197,6 +198,7 @@ impl Ledger {
             electors: electors
                 .map(|(_, elector)| Elector {
                     delegate: elector.delegate.and_then(|index| new_indices.get(&index).copied()),
+                    ignored_delegate: elector.ignored_delegate.and_then(|index| new_indices.get(&index).copied()),
                     ..elector
                 })
                 .collect(),
@@ -248,6 +250,16 @@ impl ElectorateFilter {
 }
 
 impl ElectorateRecord {
+    /// Marks the delegates that the author's settings keep from counting. `by_default` has the same electors under the
+    /// document's default category, if the author has chosen another one.
+    pub(crate) fn mark_ignored_delegates(&mut self, by_default: Option<Self>, is_secret: bool) {
+        let mut by_default = by_default.into_iter().flat_map(|it| it.electors);
+        for elector in &mut self.electors {
+            let delegate = elector.delegate.or(by_default.next().and_then(|it| it.delegate));
+            elector.ignored_delegate = delegate.filter(|_| is_secret || elector.delegate.is_none());
+        }
+    }
+
     /// Returns the RFC 6962 root over the [leaves](Elector::leaf) of the electors.
     pub fn root(&self) -> aegis_crypto::Digest {
         merkle::root(self.electors.iter().map(Elector::leaf))
@@ -273,8 +285,13 @@ impl Elector {
     }
 
     /// Creates an elector from a bundle. Bundles contain ids, but no agent numbers.
-    pub const fn of_bundle(id: AgentId, power: Ppb, credits: u32, delegate: Option<u32>) -> Self {
-        Self { agent: AgentNo(0), id, power, zero: None, credits, delegate }
+    pub const fn of_bundle(
+        id: AgentId,
+        power: Ppb,
+        credits: u32,
+        [delegate, ignored_delegate]: [Option<u32>; 2],
+    ) -> Self {
+        Self { agent: AgentNo(0), id, power, zero: None, credits, delegate, ignored_delegate }
     }
 }
 

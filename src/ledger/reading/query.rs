@@ -13,6 +13,7 @@ mod counted;
 mod deciders;
 mod deletions;
 mod departures;
+mod earlier_round;
 mod elector;
 mod events;
 mod first_ballot;
@@ -55,7 +56,7 @@ use crate::tables::{
 };
 use crate::types::{
     AgentId, AgentNo, CountingSettings, ErasureNo, LogIndex, OptionId, Ordinal, Outcome, Ppb, Principal, ProposalNo,
-    ProposalType, Status, TokenNo, VoteId, without_salt,
+    ProposalType, SafeguardEdition, Status, TokenNo, VoteId, without_salt,
 };
 use rows::Rows;
 
@@ -84,6 +85,7 @@ pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
 pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots, space_deletion};
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
+pub use earlier_round::proposal_in_round;
 pub use elector::{
     ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after, has_voted, open_votes,
 };
@@ -194,6 +196,8 @@ pub struct ProposalView {
     pub run_off: Vec<OptionId>,
     /// `None` unless the last round has failed for lack of supporters.
     pub lacking_support: Option<SupportFigures>,
+    /// Whether a suspension is approved only because the ballot of its target does not count.
+    pub is_target_overruled: bool,
     pub deleted_ballots: Option<DeletedBallots>,
     pub truth: Option<TruthRecord>,
 }
@@ -266,6 +270,7 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
     };
     Ok(ProposalView {
         lacking_support: lacking_support(archive, &record)?,
+        is_target_overruled: is_target_overruled(archive, &record)?,
         truth: if record.is_verified || record.is_second { TruthRecord::read(archive, record.no)? } else { None },
         deleted_ballots,
         record,
@@ -291,7 +296,15 @@ fn lacking_support(archive: &dyn Archive, record: &ProposalRecord) -> Result<Opt
     Ok(result.and_then(|result| FullResult::lacking_support_in(result.as_canonical())))
 }
 
-/// Returns the winners, and the options for a run-off.
+fn is_target_overruled(archive: &dyn Archive, record: &ProposalRecord) -> Result<bool, ArchiveError> {
+    let has_target = record.frozen.as_ref().is_some_and(|frozen| frozen.target().is_some());
+    let Some(closed) = record.closed.as_ref().filter(|it| has_target && it.outcome == Outcome::Approved) else {
+        return Ok(false);
+    };
+    let result = archive.get(Table::Results, &key::number(closed.ordinal.0))?;
+    Ok(result.is_some_and(|result| FullResult::kept(result).edition() == SafeguardEdition::Rights))
+}
+
 /// Returns the option that had won a proposal by the log entry `index`, even if the electors have voted again since.
 pub fn winner_at(archive: &dyn Archive, no: ProposalNo, index: LogIndex) -> Result<Option<OptionId>, ArchiveError> {
     let last = ProposalRecord::read(archive, no)?.and_then(|record| record.closed);
@@ -310,6 +323,7 @@ pub fn winner_at(archive: &dyn Archive, no: ProposalNo, index: LogIndex) -> Resu
     Ok(None)
 }
 
+/// Returns the winners, and the options for a run-off.
 fn winners(archive: &dyn Archive, record: &ProposalRecord) -> Result<(Winners<OptionId>, Vec<OptionId>), ArchiveError> {
     let frozen = record.frozen.as_ref();
     let has_options = frozen.is_some_and(|frozen| !frozen.options.is_empty());

@@ -92,8 +92,7 @@ impl Recount {
                 let elector = elector.id;
                 return Err(RecountError::Order { elector });
             }
-            let is_trusted = terms.frozen.policy.trusted.contains(&elector.id);
-            poll.admit(&elector, elector.delegate, is_trusted);
+            poll.admit(&elector, elector.delegate, &terms.frozen);
             root.push_leaf(&elector.leaf());
             power = power.saturating_add(elector.power.0.into());
         }
@@ -295,9 +294,7 @@ impl Recount {
         Recounted {
             meeting_fault: self.check_meeting().err(),
             counted: counted.with_departures(&self.poll, &self.departures),
-            is_settled: frozen.options.is_empty()
-                && frozen.joint_key.is_none()
-                && self.poll.is_settled(&frozen.rules(round)),
+            is_settled: self.poll.can_close_early(&frozen.rules(round), frozen.joint_key.is_some()),
             sums: self.encrypted.map(|encrypted| encrypted.sums),
             sealed: None,
             ballots_root: self.ballots.root(),

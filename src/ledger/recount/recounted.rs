@@ -8,7 +8,7 @@ use crate::documents::Document;
 use crate::memory::OutstandingVotes;
 use crate::results::{FullResult, RoundResult};
 use crate::tables::{FrozenTerms, INCLUSION_GRACE_MS, Safeguards, Statement, Tally, VotingTerms};
-use crate::types::{EarlyClose, OptionId, Outcome};
+use crate::types::{EarlyClose, OptionId, Outcome, SafeguardEdition};
 
 /// The result of a recount.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct Recounted {
     pub evidence: Digest,
     /// The electors who have not voted.
     pub outstanding: OutstandingVotes,
-    /// Whether no further ballot could have changed the outcome.
+    /// Whether the policy lets the round close early with these ballots.
     pub(super) is_settled: bool,
     /// The sum of the encrypted ballots, if the vote is secret.
     pub(super) sums: Option<Ciphertexts>,
@@ -48,7 +48,7 @@ pub enum Timing {
     Held,
     /// The policy lets `tally` close voting at any time.
     Tally,
-    /// The remaining electors could no longer vote, which the signed data do not prove. Contains their number.
+    /// The remaining electors could no longer vote or were overruled, which the signed data do not prove. Contains their number.
     OthersGone(u64),
     /// Somebody cancelled the proposal, or the arbiter decided or did not decide in time. The ballots do not determine
     /// when that happens.
@@ -84,12 +84,14 @@ impl Recounted {
         self.counted.winner.as_ref()
     }
 
-    /// Returns true if the round is approved without safeguards, and would not be with them.
+    /// Returns true if the round is approved, and would not be with the newest safeguards.
     pub fn lacks_support(&self, document: &Document) -> bool {
         let frozen = &self.terms.frozen;
-        let frozen = FrozenTerms { safeguards: Safeguards::of(document, frozen), ..frozen.clone() };
+        let frozen =
+            FrozenTerms { safeguards: Safeguards::of(document, frozen, SafeguardEdition::LATEST), ..frozen.clone() };
         let rules = frozen.rules(self.terms.round_of_series);
-        self.counted.support.decide(self.outcome(), &rules) != self.outcome()
+        self.outcome() == Outcome::Approved
+            && self.counted.support.decide(Outcome::Approved, &rules) != Outcome::Approved
     }
 
     /// Returns true if another round automatically follows a closing with this outcome.
@@ -164,7 +166,7 @@ impl Recounted {
             _ if frozen.is_standing() => Timing::Held,
             _ if tally_closes => Timing::Tally,
             0 => Timing::AllVoted,
-            _ if frozen.policy.early_close == EarlyClose::Settled && self.is_settled => Timing::Settled,
+            _ if self.is_settled => Timing::Settled,
             others => Timing::OthersGone(others),
         })
     }

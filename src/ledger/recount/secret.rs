@@ -111,7 +111,7 @@ impl Recounted {
         let votes = decryption.votes(&self, committee, signatures);
         let votes = votes.map_err(|fault| RecountError::Decryption(Box::new(fault)))?;
         let (frozen, round) = (&self.terms.frozen, self.terms.round_of_series);
-        self.counted = count_decrypted(self.tally(), frozen, round, &votes);
+        self.counted = count_decrypted(self.tally(), self.counted.support.left_out, frozen, round, &votes);
         self.sealed = Some(Box::new(decryption.sealed.clone()));
         Ok(self)
     }

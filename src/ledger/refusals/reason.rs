@@ -730,6 +730,8 @@ pub enum Reason {
         "the ballot does not prove whether it abstains; upgrade the program that made it to version 0.8.0 or later"
     )]
     UnprovedAbstention,
+    #[error("cancel {0}, which belongs to its electors by now; ask a manager or an administrator")]
+    CancelVoteOfElectors(ProposalNo),
 }
 
 impl From<DeletionFault> for Reason {

@@ -45,7 +45,7 @@ use crate::count::{OptionNo, Weight};
 use crate::memory::{Poll, Support, SupportFigures, TallyRules, Voting};
 use crate::tables::{Departure, FrozenTerms, MeetingTerms, Tally};
 use crate::types::{
-    Alternative, Choice, Level, Marks, Name, OptionId, Outcome, SAFEGUARDED_TALLY_VERSIONS, released_tally_version,
+    Alternative, Choice, Level, Marks, Name, OptionId, Outcome, SafeguardEdition, released_tally_version,
     tally_version_with_departures,
 };
 use method::{CountedOptions, MethodResult};
@@ -149,13 +149,13 @@ struct PolicyVersion<'r> {
 
 /// Returns the result of a secret round before decryption. All voters count towards the quorum, since nobody knows who
 /// abstained.
-fn count_turnout(tally: Tally, frozen: &FrozenTerms) -> RoundResult {
+fn count_turnout(tally: Tally, support: Support, frozen: &FrozenTerms) -> RoundResult {
     let has_quorum = tally.heads_cast() >= frozen.quorum_required;
     RoundResult {
         tally,
-        support: Support::default(),
+        support,
         outcome: if has_quorum { Outcome::Sealed } else { Outcome::NoQuorum },
-        result: FullResult::new(&tally, Some(frozen)).safeguarded_if(frozen.is_lengthened()),
+        result: FullResult::new(&tally, Some(frozen)).in_edition(frozen.least_edition()),
         usual_result: None,
         winner: None,
     }
@@ -163,12 +163,12 @@ fn count_turnout(tally: Tally, frozen: &FrozenTerms) -> RoundResult {
 
 /// Counts a round. `round` is its number within the series.
 pub(crate) fn count_poll(poll: &Poll, frozen: &FrozenTerms, round: u32) -> RoundResult {
-    let tally = poll.tally();
+    let (tally, rules) = (poll.tally(), frozen.rules(round));
+    let support = poll.support(&rules);
     if frozen.joint_key.is_some() {
-        return count_turnout(tally, frozen);
+        return count_turnout(tally, support, frozen);
     }
-    let rules = frozen.rules(round);
-    count_tally(tally, poll.support(&rules), poll.profile(), frozen, &rules)
+    count_tally(tally, support, poll.profile(), frozen, &rules)
 }
 
 /// Counts votes. `profile` has the ballots that mark options, grouped by their content.
@@ -180,13 +180,20 @@ pub(crate) fn count_tally(
     rules: &TallyRules<'_>,
 ) -> RoundResult {
     let options = rules.has_options.then(|| CountedOptions::of(frozen, &tally, profile));
-    let count = |rules: &TallyRules<'_>| {
+    let count = |edition| {
+        let rules = &rules.in_edition(edition, frozen);
         let counted = match &options {
             Some(options) => tally.outcome_without_sides(rules).unwrap_or(options.outcome),
             None => tally.outcome(rules),
         };
         let outcome = support.decide(counted, rules);
-        (outcome, rules.support.filter(|_| outcome != counted).map(|rule| support.figures(rule)))
+        (
+            outcome,
+            rules
+                .support
+                .filter(|_| counted == Outcome::Approved && outcome != counted)
+                .map(|rule| support.figures(rule)),
+        )
     };
     let describe = |(outcome, lacking)| {
         let deciding = options.as_ref().filter(|options| options.outcome == outcome);
@@ -199,9 +206,11 @@ pub(crate) fn count_tally(
         }
         (result, winner)
     };
-    let (counted, usual) = (count(rules), count(&rules.without_safeguards()));
+    let (counted, usual) = (count(SafeguardEdition::LATEST), count(SafeguardEdition::Without));
     let ((result, winner), usual_result) = (describe(counted), (usual != counted).then(|| describe(usual).0));
-    let result = result.safeguarded_if(usual_result.is_some() || frozen.is_lengthened());
+    let mut earlier = [SafeguardEdition::Without, SafeguardEdition::Support].into_iter();
+    let edition = earlier.find(|edition| *edition >= frozen.least_edition() && count(*edition) == counted);
+    let result = result.in_edition(edition.unwrap_or(SafeguardEdition::LATEST));
     RoundResult { tally, support, outcome: counted.0, result, usual_result, winner }
 }
 
@@ -250,7 +259,7 @@ impl RoundResult {
             }
             _ => result.clone(),
         };
-        released.safeguarded_if(frozen.is_lengthened())
+        released.in_edition(frozen.least_edition())
     }
 }
 
@@ -265,9 +274,9 @@ impl FullResult {
         Self(text.expect("what serde_json writes is JSON"))
     }
 
-    fn safeguarded_if(self, is_changed: bool) -> Self {
-        match is_changed.then(|| self.tally_version()).flatten() {
-            Some(version) => self.with_version(version.saturating_add(SAFEGUARDED_TALLY_VERSIONS), None),
+    fn in_edition(self, edition: SafeguardEdition) -> Self {
+        match (edition != SafeguardEdition::Without).then(|| self.tally_version()).flatten() {
+            Some(version) => self.with_version(version.saturating_add(edition.offset()), None),
             None => self,
         }
     }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer};
 use super::FullResult;
 use crate::count::{Schulze, Winners};
 use crate::memory::SupportFigures;
-use crate::types::{Level, OptionId, SETTINGS_TALLY_VERSION, opening_tally_version};
+use crate::types::{Level, OptionId, SETTINGS_TALLY_VERSION, SafeguardEdition, opening_tally_version};
 
 /// A number, which a full result contains as a string.
 #[derive(Clone, Copy)]
@@ -104,6 +104,11 @@ impl FullResult {
     pub fn tally_version(&self) -> Option<u32> {
         let rules = ResultFields::<IgnoredAny>::read(self.as_canonical()).ok()?.rules?;
         rules.tally_version.0.try_into().ok()
+    }
+
+    /// Returns the first edition of the safeguards that gives this result.
+    pub fn edition(&self) -> SafeguardEdition {
+        self.tally_version().map_or(SafeguardEdition::Without, SafeguardEdition::of_tally)
     }
 
     /// Returns `None` unless the proposal of a full result has failed for lack of supporters.

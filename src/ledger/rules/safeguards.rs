@@ -2,7 +2,8 @@
 //!
 //! They hold for votes that open at level 9 or later. A proposal is *backed* if more than a third of the electors support
 //! it. One that is not backed gets no shortcut: it needs the *fair time*, it cannot win by a method that outweighs more
-//! opponents, and it waits for its appeal window. SECURITY.md states the promise that follows.
+//! opponents, and it waits for its appeal window. From level 10 on, the [electors have rights](crate::ElectorRights)
+//! too. SECURITY.md states the promise that follows.
 
 use crate::rules::Policy;
 
@@ -15,7 +16,7 @@ pub(crate) fn round_ms(period_s: u64, rounds: u32) -> u64 {
 /// The support that a vote needs besides its threshold and its quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SupportRule {
-    /// The number of supporters who back the proposal. If it has them, it needs nothing else.
+    /// The number of supporters who back the proposal.
     pub supporters: u64,
     /// Whether only those count who have voted themselves. This holds for a change of the cluster.
     pub own_ballots: bool,
@@ -23,6 +24,12 @@ pub struct SupportRule {
     pub is_short: bool,
     /// Whether the author has chosen the method or options. Opponents must then not outnumber the supporters.
     pub has_authors_method: bool,
+    /// Whether the author's method also fails with as many opponents as supporters.
+    pub needs_lead: bool,
+    /// Whether the supporters must back the proposal and outnumber the electors whom a setting leaves out, if there are any.
+    pub outnumbers_left_out: bool,
+    /// Whether the ballot of a suspension's target cannot reject the proposal if it is backed.
+    pub overrules_target: bool,
 }
 
 impl Policy {

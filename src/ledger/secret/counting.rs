@@ -20,8 +20,14 @@ pub struct SealedSum {
 }
 
 /// Returns the result of a sealed round with these numbers of votes, which are in the order of the
-/// [options](crate::BallotForm::options).
-pub(crate) fn count_decrypted(turnout: &Tally, frozen: &FrozenTerms, round: u32, votes: &[u64]) -> RoundResult {
+/// [options](crate::BallotForm::options). `left_out` is the number of electors with an ignored delegate and no ballot.
+pub(crate) fn count_decrypted(
+    turnout: &Tally,
+    left_out: u64,
+    frozen: &FrozenTerms,
+    round: u32,
+    votes: &[u64],
+) -> RoundResult {
     let mut tally = Tally { cast: turnout.cast, ..Tally::default() };
     let mut profile = BTreeMap::new();
     if frozen.options.is_empty() {
@@ -38,7 +44,7 @@ pub(crate) fn count_decrypted(turnout: &Tally, frozen: &FrozenTerms, round: u32,
     }
     // The quorum was reached when the round closed.
     let rules = TallyRules { quorum_required: 0, ..frozen.rules(round) };
-    let mut support = Support::of(&tally, &rules);
+    let mut support = Support { left_out, ..Support::of(&tally, &rules) };
     if frozen.method == Method::Approval && !frozen.proves_abstentions() {
         // An abstention has no ciphertext, so the sums prove only so many supporters and opponents.
         support.supporters = votes.iter().copied().max().unwrap_or(0);

@@ -1,5 +1,7 @@
 //! The decryption of a sealed round, and its second closing.
 
+use std::collections::BTreeSet;
+
 use aegis_crypto::secret::{Ciphertexts, KeyRecord, PartialDecryption};
 
 use super::counting::count_decrypted;
@@ -35,6 +37,16 @@ fn decrypt(collected: &PartialDecryptionsRecord, sums: &Ciphertexts, turnout: &T
 
 fn missing(no: ProposalNo, what: &str) -> ArchiveError {
     ArchiveError { reason: format!("{no} is sealed and has no {what}") }
+}
+
+impl Transaction<'_> {
+    /// Returns the number of electors of a closed round who have an ignored delegate, and have not voted.
+    fn left_out_delegators(&self, no: ProposalNo) -> Result<u64, ArchiveError> {
+        let voters: BTreeSet<_> = self.answers(no)?.into_iter().map(|answered| answered.agent).collect();
+        let electors = self.electorate(no)?.ok_or_else(|| missing(no, "electorate"))?.electors;
+        let left_out = electors.iter().filter(|it| it.ignored_delegate.is_some() && !voters.contains(&it.agent));
+        Ok(u64::try_from(left_out.count()).unwrap_or(u64::MAX))
+    }
 }
 
 impl Ledger {
@@ -121,10 +133,9 @@ impl Ledger {
             return Ok(());
         };
         let round = record.round_of_series();
-        let mut counted = count_decrypted(&closing.tally, frozen, round, votes);
-        if counted.outcome == Outcome::Approved && self.is_overtaken(tx, &record, &counted.tally)? {
-            counted.outcome = Outcome::Cancelled;
-        }
+        let left_out = if frozen.ignores_delegations() { tx.left_out_delegators(record.no)? } else { 0 };
+        let counted = count_decrypted(&closing.tally, left_out, frozen, round, votes);
+        let counted = self.cancelled_if_overtaken(tx, &record, counted)?;
         let closing = ClosingRecord {
             outcome: counted.outcome,
             at: tx.time,

@@ -11,11 +11,13 @@ mod core;
 mod deletion;
 mod departure;
 mod effect;
+mod elector;
 mod event;
 mod joint_key;
 pub mod key;
 mod meeting;
 mod proposal;
+mod safeguards;
 mod setting;
 mod signer;
 mod summary;
@@ -42,16 +44,16 @@ pub use core::CoreRecord;
 pub use deletion::{BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion};
 pub use departure::{Departure, DepartureCause, DepartureRecord, IgnoredDelegations};
 pub use effect::Effect;
+pub(crate) use elector::ElectorIndex;
+pub use elector::{Elector, ElectorateRecord, NoPower};
 pub use event::EventRecord;
 pub use joint_key::{
     EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, PreviousShares, WaitingRound,
 };
 pub use meeting::{LastCall, MeetingTerms};
-pub(crate) use proposal::ElectorIndex;
-pub use proposal::{
-    AuthorSignature, ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots, NoPower, ProposalRecord,
-    Safeguards, SignerUse, Tally,
-};
+pub use proposal::{AuthorSignature, ClosedVoting, FrozenTerms, GivenKeyBallots, ProposalRecord, SignerUse, Tally};
+pub(crate) use safeguards::Sanction;
+pub use safeguards::{ElectorRights, Safeguards};
 pub use setting::SettingRecord;
 pub use signer::{
     FormerSigningKey, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord, SignedOwnerChange, SignerRecord,

@@ -16,6 +16,7 @@ fn the_largest_electorate_fits_into_its_record() {
         zero: Some(NoPower::Reported),
         credits: u32::MAX,
         delegate: Some(u32::MAX),
+        ignored_delegate: None,
     };
     let record = ElectorateRecord { electors: vec![largest; Level::One.electorate_max()] };
     let value = record.encode();

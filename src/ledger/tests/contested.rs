@@ -152,7 +152,7 @@ fn closed_rounds_keep_their_own_terms() {
     let numbers: Vec<_> = rounds.items.iter().map(|(number, _)| *number).collect();
     assert_eq!((numbers, rounds.next), (vec![1, 2], None));
     let (number, round) = &rounds.items[0];
-    let record = world.view(no).record.in_round(*number, round);
+    let record = query::proposal_in_round(&world.tables, no, *number).unwrap().unwrap();
     assert_eq!(record.frozen, first.frozen);
     assert_eq!((record.round, record.earlier_ballots), (1, 0));
     assert_eq!(round.closing, Ordinal(1));

@@ -222,7 +222,7 @@ fn emergency_actions_take_effect_with_their_certificate() {
         let mut world = World::with_committee(4).and_agents(4);
         let running = world.propose();
         let no = world.propose_with(emergency(action, "a4")).unwrap();
-        world.sides(no, "ffff");
+        world.sides(no, "fff");
         assert_eq!(standing(&world, 4), Standing::Active, "the action took effect before its certificate");
         world.recount_and_certify(no);
         assert_eq!((world.status(no), standing(&world, 4)), (Status::Executed, expected));
@@ -255,7 +255,7 @@ fn a_successful_appeal_undoes_an_emergency_action() {
     {
         let mut world = World::with_committee(4).and_agents(4);
         let no = world.propose_with(emergency("quarantine", "a4")).unwrap();
-        world.sides(no, "ffff");
+        world.sides(no, "fff");
         world.recount_and_certify(no);
         world.act(agent(1), appeal(no)).unwrap();
         world.act(Principal::Administrator, decide(no, true)).unwrap();
@@ -280,10 +280,11 @@ fn a_successful_appeal_undoes_an_emergency_action() {
 fn an_upheld_emergency_action_is_monitored() {
     let mut world = World::with_committee(4).and_agents(4);
     let no = world.propose_with(emergency("quarantine", "a4")).unwrap();
-    world.sides(no, "ffff");
+    world.sides(no, "fff");
     world.recount_and_certify(no);
     world.act(agent(1), appeal(no)).unwrap();
     world.act(Principal::Administrator, decide(no, false)).unwrap();
+    world.wait_s(3 * DAY_S + 1);
     assert_eq!(world.status(no), Status::Monitoring);
     assert_eq!(standing(&world, 4), Standing::Quarantined);
 }

@@ -226,7 +226,8 @@ fn too_many_flags_halt_a_proposal() {
 
 #[test]
 fn a_halted_proposal_waits_for_an_administrator() {
-    let mut world = World::with_committee(4).and_agents(5);
+    let weighs = standard(|it| (it.method, it.threshold) = (Method::ConfidenceWeighted, Ratio::per_mille(670)));
+    let mut world = World::with_policy(4, 5, weighs);
     let resume = |proposal| Act::Resume(acts::Resume { proposal });
     let no = world.propose_with(weighted()).unwrap();
     world.refuse(Principal::Administrator, resume(no), "illegal_transition");

@@ -11,6 +11,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree as _;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
+use crate::proofs::assert_proofs_verify;
 use crate::replay::assert_replicas_agree;
 
 /// The environment variable that selects a single seed, for debugging.
@@ -103,6 +104,7 @@ pub fn check_model<M: Model>() {
             }
             model.finish();
             assert_replicas_agree(model.world(), batch);
+            assert_proofs_verify(model.world());
             reached.extend(model.reached().into_iter().map(str::to_owned));
             Ok(())
         });

@@ -389,7 +389,7 @@ fn the_encoding_of_the_settings_has_not_changed() {
     assert_eq!(hex::encode(settings(usual).encode()), "000000000000");
     assert_eq!(hex::encode(settings(counting).encode()), format!("010000000000{encoded}00"));
 
-    let mut world = cluster(1, |_| ());
+    let mut world = World::at(Level::Nine).and_agents(1);
     let no = world.propose();
     let mut record = world.view(no).record;
     let (safeguarded, plain) = (record.frozen.as_mut().unwrap().safeguards.take(), record.clone());
@@ -400,7 +400,7 @@ fn the_encoding_of_the_settings_has_not_changed() {
     assert_eq!(ProposalRecord::decode(&record.encode()).unwrap(), record);
     if safeguarded.is_some() {
         for (mut record, further) in [(plain, "00".to_owned()), (record, format!("010000{encoded}000000000000"))] {
-            record.frozen.as_mut().unwrap().safeguards = safeguarded;
+            record.frozen.as_mut().unwrap().safeguards.clone_from(&safeguarded);
             assert_eq!(hex::encode(record.encode()), format!("06{fields}00018088b2a002{further}"));
             assert_eq!(ProposalRecord::decode(&record.encode()).unwrap(), record);
         }

@@ -149,6 +149,7 @@ fn an_agent_is_penalised_once_for_each_round() {
     let silent = standard(|policy| {
         policy.arbiter = Some(id(3));
         policy.review_period_s = 1;
+        (policy.method, policy.threshold) = (Method::ConfidenceWeighted, Ratio::per_mille(670));
     });
     let mut world = World::with_policy(0, 3, silent);
     let once = json!({"method": "confidence_weighted", "max_rounds": 1});

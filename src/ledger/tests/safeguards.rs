@@ -7,36 +7,36 @@ use serde_json::{Value, json};
 use crate::seats::{SeatWorld as _, Seats};
 use crate::secret::decrypt;
 
-const DAY_S: u64 = 86_400;
-const WEEK_S: u64 = 7 * DAY_S;
+pub const DAY_S: u64 = 86_400;
+pub const WEEK_S: u64 = 7 * DAY_S;
 
-fn group(level: Level, members: usize) -> World {
+pub fn group(level: Level, members: usize) -> World {
     World::with_committee_at(level, 4).and_agents(members.try_into().unwrap())
 }
 
-fn with(mut document: Value, name: &str, value: impl Into<Value>) -> Value {
+pub fn with(mut document: Value, name: &str, value: impl Into<Value>) -> Value {
     document[name] = value.into();
     document
 }
 
-fn lasting(period_s: u64) -> Value {
+pub fn lasting(period_s: u64) -> Value {
     json!({"voting_period_s": period_s})
 }
 
-fn quarantine(period_s: u64) -> Value {
+pub fn quarantine(period_s: u64) -> Value {
     json!({"action": "quarantine", "target": "a7", "voting_period_s": period_s})
 }
 
-fn removal(period_s: u64) -> Value {
+pub fn removal(period_s: u64) -> Value {
     json!({"type": "emergency_action", "category": "emergency", "action": "terminate", "target": "a7", "voting_period_s": period_s})
 }
 
-fn delegate(world: &mut World, from: u32, to: u32) {
+pub fn delegate(world: &mut World, from: u32, to: u32) {
     world.act(agent(from), acts::Delegate { scope: DelegationScope::All, to: id(to) }.into()).unwrap();
 }
 
 /// Casts the ballots while voting is open, and returns the outcome that a recount confirms.
-fn decide(world: &mut World, no: ProposalNo, sides: &str) -> Outcome {
+pub fn decide(world: &mut World, no: ProposalNo, sides: &str) -> Outcome {
     for (before, side) in sides.chars().enumerate() {
         if world.status(no) == Status::Voting {
             world.sides(no, &format!("{}{side}", ".".repeat(before)));
@@ -51,11 +51,11 @@ fn decide(world: &mut World, no: ProposalNo, sides: &str) -> Outcome {
     outcome
 }
 
-fn version(world: &World, no: ProposalNo) -> Value {
+pub fn version(world: &World, no: ProposalNo) -> Value {
     world.result(no)["rules"]["tally_version"].clone()
 }
 
-fn appeal(world: &mut World, proposal: ProposalNo, appellants: impl IntoIterator<Item = u32>) {
+pub fn appeal(world: &mut World, proposal: ProposalNo, appellants: impl IntoIterator<Item = u32>) {
     for appellant in appellants {
         world.act(agent(appellant), acts::Appeal { proposal, grounds: "Unheard".to_owned() }.into()).unwrap();
     }

@@ -372,7 +372,12 @@ pub(crate) fn without_appeals(
     at: LedgerTime,
 ) -> Option<(AppealRecord, u64)> {
     let mut appeal = appeal?;
-    let mut texts = 0_u64;
+    let texts = erase_appeal(&mut appeal, agent, at);
+    (texts > 0).then_some((appeal, texts))
+}
+
+fn erase_appeal(appeal: &mut AppealRecord, agent: Option<&AgentId>, at: LedgerTime) -> u64 {
+    let mut texts = appeal.dismissed.iter_mut().map(|it| erase_appeal(it, agent, at)).fold(0, u64::saturating_add);
     let mut erase = |text: &mut String| {
         if text != ERASED {
             ERASED.clone_into(text);
@@ -393,7 +398,7 @@ pub(crate) fn without_appeals(
         appeal.findings.iter_mut().for_each(&mut erase);
         appeal.minutes.iter_mut().for_each(&mut erase);
     }
-    (texts > 0).then_some((appeal, texts))
+    texts
 }
 
 fn erase_report(tx: &mut Transaction<'_>, no: ProposalNo, agent: Option<&AgentId>) -> Result<u64, ArchiveError> {

@@ -299,6 +299,9 @@ levels! {
         /// Abstentions oppose the options of a secret vote by `approval`, and those of a meeting that lack "none of these".
         /// Before, a few could elect an option against all others.
         pub(crate) counts_all_opponents;
+        /// A decision belongs to its electors until it is final, and no setting of its author takes a voice away.
+        /// **Before, one sham appeal ended the time for appeals, and an author could cancel a second vote.**
+        pub has_elector_rights;
     }
 }
 

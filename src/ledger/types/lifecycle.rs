@@ -106,6 +106,8 @@ pub enum Cause {
     Appeal,
     /// The appeal window ends without an appeal.
     Unappealed,
+    /// The reviewers dismiss an appeal while other electors can still appeal.
+    Dismissed,
     /// The reviewers uphold the decision, or do not decide in time.
     Upheld,
     /// The reviewers have the proposal voted on again.
@@ -142,8 +144,11 @@ impl Cause {
             Self::Silence => "the arbiter does not decide within the review period",
             Self::Appeal => "an elector appeals (`appeal`)",
             Self::Unappealed => "the appeal window ends without an appeal",
+            Self::Dismissed => {
+                "the appeal is dismissed, and others can still appeal (`executed` if the decision was already carried out)"
+            }
             Self::Upheld => {
-                "the appeal is rejected, or not decided in time (`monitoring` if the decision was already carried out)"
+                "the appeal is dismissed after the appeal window, or not decided in time (`monitoring` if the decision was already carried out)"
             }
             Self::Revote => "the appeal succeeds, and the electors vote again",
             Self::Execution => "the decision is carried out, after the implementation delay",
@@ -210,6 +215,8 @@ pub const TRANSITIONS: &[Transition] = &[
     step(Status::Approved, Cause::Appeal, Status::Appealed),
     step(Status::Approved, Cause::Unappealed, Status::Implementation),
     step(Status::Approved, Cause::Execution, Status::Executed),
+    step(Status::Appealed, Cause::Dismissed, Status::Approved),
+    step(Status::Appealed, Cause::Dismissed, Status::Executed),
     step(Status::Appealed, Cause::Upheld, Status::Implementation),
     step(Status::Appealed, Cause::Upheld, Status::Monitoring),
     step(Status::Appealed, Cause::Revote, Status::Voting),

@@ -46,7 +46,7 @@ pub(crate) use principal::{AuthorizedGroup, Permission, Principal};
 pub(crate) use salted::without_salt;
 pub(crate) use signing::{AddressClaim, SignatureId, SigningMessage, SigningStep, SigningTurn};
 pub(crate) use tally_version::{
-    OPPONENTS_TALLY_VERSION, SAFEGUARDED_TALLY_VERSIONS, SECRET_OPPONENTS_TALLY_VERSION, SETTINGS_TALLY_VERSION,
+    OPPONENTS_TALLY_VERSION, SECRET_OPPONENTS_TALLY_VERSION, SETTINGS_TALLY_VERSION, SafeguardEdition,
     TALLY_VERSION_MAX, opening_tally_version, released_tally_version, tally_version_with_departures,
 };
 pub(crate) use tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, TIERS_MAX, Tier, WINDOW_PROPOSALS_MAX};

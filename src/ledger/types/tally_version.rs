@@ -32,14 +32,42 @@ const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 5] = [
     (PRESENT_TALLY_VERSION, PRESENT_DEPARTURES_TALLY_VERSION),
     (OPPONENTS_TALLY_VERSION, 16),
 ];
-/// A result adds this to its version if the [safeguards](crate::Safeguards) have changed its outcome or lengthened its round.
-pub(crate) const SAFEGUARDED_TALLY_VERSIONS: u32 = 100;
+const VERSIONS_PER_EDITION: u32 = 100;
 pub(crate) const TALLY_VERSION_MAX: u32 = 16;
 /// The first level that has each version, from version 1 on.
 const FIRST_LEVELS: [Level; TALLY_VERSION_MAX as usize] = {
     use Level::{Eight, Five, One, Seven, Six, Ten, Two};
     [One, Two, Five, Six, Six, Seven, Seven, Seven, Seven, Seven, Eight, Eight, Eight, Ten, Ten, Ten]
 };
+
+/// The editions of the [safeguards](crate::Safeguards). The tally version of a result names the first edition that gives
+/// this result, so older verifiers can check most results.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SafeguardEdition {
+    Without = 0,
+    /// Shortcuts need supporters.
+    Support = 1,
+    /// The vote also has [`ElectorRights`](crate::ElectorRights).
+    Rights = 2,
+}
+
+impl SafeguardEdition {
+    pub const LATEST: Self = Self::Rights;
+
+    /// Returns the edition with which a result of this version must be counted.
+    pub const fn of_tally(version: u32) -> Self {
+        match (version / VERSIONS_PER_EDITION, version % VERSIONS_PER_EDITION) {
+            (1, 2..=TALLY_VERSION_MAX) => Self::Support,
+            (2, 2..=TALLY_VERSION_MAX) => Self::Rights,
+            _ => Self::Without,
+        }
+    }
+
+    /// Returns the number that a result adds to its tally version.
+    pub(crate) const fn offset(self) -> u32 {
+        (self as u32).saturating_mul(VERSIONS_PER_EDITION)
+    }
+}
 
 pub const fn is_secret_tally_version(version: u32) -> bool {
     matches!(
@@ -62,13 +90,8 @@ pub(crate) const fn released_tally_version(version: u32) -> u32 {
     }
 }
 
-/// Returns true if a result with this version must be counted with the safeguards.
-pub const fn is_safeguarded_tally_version(version: u32) -> bool {
-    matches!(version.checked_sub(SAFEGUARDED_TALLY_VERSIONS), Some(2..=TALLY_VERSION_MAX))
-}
-
 const fn unsafeguarded(version: u32) -> u32 {
-    if is_safeguarded_tally_version(version) { version.saturating_sub(SAFEGUARDED_TALLY_VERSIONS) } else { version }
+    version.saturating_sub(SafeguardEdition::of_tally(version).offset())
 }
 
 /// Returns the version of the counting rules with which a round has opened whose result has this version.
@@ -90,6 +113,15 @@ impl Level {
     /// released verifiers can count.
     pub const fn tally_version(self) -> u32 {
         if self.has_second_tally_version() { 2 } else { 1 }
+    }
+
+    /// Returns the safeguards of votes that open at this level.
+    pub const fn safeguard_edition(self) -> SafeguardEdition {
+        match (self.has_safeguards(), self.has_elector_rights()) {
+            (false, _) => SafeguardEdition::Without,
+            (true, false) => SafeguardEdition::Support,
+            (true, true) => SafeguardEdition::Rights,
+        }
     }
 
     /// Like [`Self::tally_version`], for a vote that can be secret or have counting settings.

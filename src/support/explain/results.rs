@@ -138,6 +138,7 @@ pub fn overruled(results: &ProposalResults) -> Option<Text> {
     match (results.lacking_support, results.requirement_met, outcome) {
         (Some(lacking), ..) => Some(lacking_support(lacking, outcome == Some(Outcome::Rejected))),
         (_, Some(true), Some(Outcome::Rejected)) => Some(t!("rules-most-trusted-members")),
+        _ if results.target_overruled => Some(t!("result-target-overruled")),
         (_, Some(false), Some(Outcome::Approved)) => Some(t!("result-approved-by-arbiter")),
         _ => None,
     }

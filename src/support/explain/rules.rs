@@ -59,6 +59,7 @@ pub fn rules(rule: &VoteRule, counting: Option<&Counting>) -> Vec<Text> {
     if let Some(support) = rule.support.filter(|_| !needs_everybody) {
         sentences.extend(support_rules(support, requirement.is_none()));
     }
+    sentences.extend(rule.overrules_target_with.map(|supporters| t!("rules-target-overruled", supporters)));
     sentences.extend(rule.needs_trusted.then(|| t!("rules-most-trusted-members")));
     sentences.extend((rule.rounds > 1).then(|| t!("rules-if-there-no", rounds = rule.rounds)));
     sentences.extend(rule.lead_wins_from_round.map(|round| t!("rules-lead-enough-from-round", round)));
@@ -77,16 +78,23 @@ fn support_rules(support: NeededSupport, has_options: bool) -> impl Iterator<Ite
     let outnumbered = support.authors_method.then(|| {
         if has_options {
             t!("rules-abstainers-outnumber", supporters)
+        } else if support.needs_lead {
+            t!("rules-supporters-need-lead", supporters)
         } else {
             t!("rules-opponents-outnumber", supporters)
         }
     });
-    [short, support.own_ballots.then(|| t!("rules-supporters-vote-themselves")), outnumbered].into_iter().flatten()
+    let left_out = support.ignores_delegations.then(|| t!("rules-delegators-left-out", supporters));
+    [short, left_out, support.own_ballots.then(|| t!("rules-supporters-vote-themselves")), outnumbered]
+        .into_iter()
+        .flatten()
 }
 
 /// Says why a proposal has failed although its votes would have been enough.
 pub fn lacking_support(LackingSupport { supporters, opponents, needed }: LackingSupport, is_rejected: bool) -> Text {
-    if is_rejected {
+    if is_rejected && supporters == opponents {
+        t!("result-supporters-tied", supporters)
+    } else if is_rejected {
         t!("result-supporters-outnumbered", supporters, opponents)
     } else {
         t!("result-too-few-supporters", supporters, needed)

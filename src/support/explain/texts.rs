@@ -17,7 +17,7 @@ use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_language::Text;
 use aegis_ledger::{
     Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo, ProposalSettings, Requirement,
-    SupportFigures, is_safeguarded_tally_version, is_secret_tally_version,
+    SafeguardEdition, SupportFigures, is_secret_tally_version,
 };
 use aegis_verify::ProvenBundle;
 use serde::Deserialize;
@@ -239,7 +239,7 @@ impl DecisionTexts {
         if let Some(frozen) = &record.frozen {
             let rule = VoteRule::from(frozen);
             sentences.extend(crate::rules(&rule, Counting::of(&frozen.counting).as_ref()).iter().map(Text::to_string));
-            let is_proven = proven.result().tally_version().is_some_and(is_safeguarded_tally_version);
+            let is_proven = proven.result().edition() != SafeguardEdition::Without;
             sentences.extend(rule.support.filter(|_| !is_proven).map(|_| EITHER_SUPPORT.to_owned()));
         }
         Ok(Self { requirement: record.requirement(), sentences, ..texts })

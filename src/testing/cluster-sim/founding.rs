@@ -13,6 +13,9 @@ pub(crate) struct Appointment {
     attempts: u32,
 }
 
+/// The file of the founding that has taken effect.
+pub(crate) const FOUNDING: &str = "founding.json";
+
 fn file(attempt: u32) -> String {
     format!("founding-{attempt}.json")
 }
@@ -41,8 +44,10 @@ impl Appointment {
         cluster.until("the committee is founded", |cluster| self.advance(cluster, 1).then_some(()));
         let since = cluster.shown(1, "/committee", |it| it["epoch"] == 1)["since"].clone();
         let files = (1..=self.attempts).map(|it| cluster.world.path(file(it)));
-        let written = Vec::from_iter(files.filter(|it| it.exists()));
-        let mut foundings = read_foundings(&written, &cluster.genesis()).unwrap().into_iter();
-        foundings.find(|it| since == it.committee.since.0).unwrap()
+        let read = |file| (read_foundings(std::slice::from_ref(&file), &cluster.genesis()).unwrap().remove(0), file);
+        let mut written = files.filter(|it| it.exists()).map(read);
+        let (founding, file) = written.find(|(it, _)| since == it.committee.since.0).unwrap();
+        std::fs::copy(file, cluster.world.path(FOUNDING)).unwrap();
+        founding
     }
 }

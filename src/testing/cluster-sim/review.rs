@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Cursor;
 use std::ops::Range;
 
+use aegis_answers::votes::CountedVote;
+use aegis_crypto::merkle;
 use aegis_ledger::{Founding, Outcome, Statement};
 use aegis_sim::replay::{self, Recording};
 use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
@@ -12,6 +14,7 @@ use serde_json::Value;
 use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
+use crate::founding::FOUNDING;
 use crate::invariants::{ClientHistory, Invariant, Signatures};
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
 use crate::plan::Plan;
@@ -84,6 +87,7 @@ impl Review<'_> {
         }
         check_proposals(cluster, self);
         check_audit_logs(cluster);
+        verify_exports(cluster, self.founding.is_some());
     }
 
     fn recovers(&mut self, cluster: &mut Cluster) -> Result<(), String> {
@@ -164,12 +168,45 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
                 check_count(cluster, statement, &listed, &review.disturbances);
             }
         }
+        if !has_deleted {
+            verify_ballot_proofs(cluster, &proposal, &statements);
+        }
     }
 }
 
 fn listed_ballots(cluster: &mut Cluster, proposal: &str) -> Vec<Ballot> {
     let votes = cluster.list(&format!("/proposals/{proposal}/votes"), "votes");
     Vec::from_iter(votes.iter().map(|vote| Ballot::listed(proposal, vote)))
+}
+
+/// Each ballot of a certified round must be under the root that the committee has signed.
+fn verify_ballot_proofs(cluster: &mut Cluster, proposal: &str, statements: &[Statement]) {
+    for vote in cluster.list(&format!("/proposals/{proposal}/votes"), "votes") {
+        let is_its = |it: &&Statement| it.proposal.to_string() == proposal && vote["round"] == it.round;
+        let Some(statement) = statements.iter().rfind(is_its) else { continue };
+        let path = format!("/votes/{}/proof", text(&vote["vote_id"]));
+        let answer = cluster.get(cluster.running()[0], &path).text;
+        let leaf = merkle::leaf_hash(text(&vote["signature"]).as_bytes());
+        let is_proven = serde_json::from_str(&answer).is_ok_and(|it: CountedVote| {
+            merkle::verify_inclusion(&leaf, it.index, it.size, &it.proof, &statement.ballots_root).is_ok()
+        });
+        Invariant::OneResult.require(is_proven, || format!("{path} proves nothing: {answer}"));
+    }
+}
+
+/// The export of every space that still exists must verify.
+fn verify_exports(cluster: &mut Cluster, is_founded: bool) {
+    let founding = if is_founded { format!(" --accept-founding {FOUNDING}") } else { String::new() };
+    for space in cluster.list("/spaces", "spaces") {
+        let name = text(&space["name"]);
+        for line in [
+            format!("space export {name} --dir reviewed-{name}"),
+            format!("verify --genesis c/genesis.json --export reviewed-{name}{founding}"),
+        ] {
+            let exit = cluster.cli(&line);
+            Invariant::OneResult.require(exit.code == Some(0), || format!("aegis {line}: {exit:?}"));
+        }
+    }
 }
 
 fn verify_bundle(cluster: &mut Cluster, statement: &Statement, review: &Review<'_>) {

@@ -193,6 +193,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::PartUses
         | Table::Certificates
         | Table::Results
+        | Table::FurtherAppellants
         | Table::Tree => Change { table, key, value: Some(value.to_vec()) },
         Table::Open
         | Table::MeetingKeys
@@ -201,7 +202,6 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::RequestExpiry
         | Table::ClusterProposals
         | Table::Demands
-        | Table::FurtherAppellants
         | Table::RevokedRequests
         | Table::RuledSpaces => {
             assert!(value.is_empty(), "{table:?}");

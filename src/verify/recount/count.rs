@@ -3,9 +3,9 @@
 use aegis_answers::bundle::{Bundle, BundleElector, BundleTerms};
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
-    AgentId, BallotFault, CheckedBallot, Choice, Deadline, Document, EvidenceRecord, FullResult, Genesis, OptionId,
-    Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement, Tally, Timing, Winners,
-    evidence_digest, objections_digest, opening_tally_version,
+    AgentId, BallotFault, CheckedBallot, Choice, Document, EvidenceRecord, FullResult, Genesis, OptionId, Outcome,
+    PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement, Tally, Timing, Winners, evidence_digest,
+    objections_digest, opening_tally_version,
 };
 
 use crate::bundle::BundleReader;
@@ -24,7 +24,7 @@ use crate::recount::presented::PreparedBallot;
 pub(crate) struct RecountResult {
     pub(crate) tally: Tally,
     pub(crate) result: FullResult,
-    /// Whether the outcome would differ with safeguards, which the vote does not have.
+    /// Whether the outcome would differ with safeguards that the vote does not have.
     pub(crate) lacks_support: bool,
     /// `None` if nothing was counted.
     pub(crate) outcome: Option<Outcome>,
@@ -90,8 +90,8 @@ impl Recounting<'_> {
         let lacks_support = recounted.lacks_support(self.document);
         if lacks_support && statement.outcome == Outcome::Approved {
             checks.lacks(
-                "support: too few electors supported this for its period or method; it would not be approved if voting \
-                 had opened at level 9 or later, and only the committee vouches that it opened earlier",
+                "support: too few electors supported this for its period or method; today's safeguards would not \
+                 approve it, and only the committee vouches that voting opened before them",
             )?;
         }
         self.check_departures(checks, &recounted)?;
@@ -180,15 +180,8 @@ impl Recounting<'_> {
             return Err(CheckFault::NotOpened(what));
         }
         bundle.each_ballot(|_, _| Ok(()), |()| Err(CheckFault::NotOpened("ballots")))?;
-        let has_expired = match self.document.deadline {
-            Deadline::At(deadline) => statement.closed_at > deadline,
-            Deadline::After(_) | Deadline::Policy => false,
-        };
-        let outcome = match statement.outcome {
-            outcome @ Outcome::Cancelled => outcome,
-            _ if has_expired => Outcome::Expired,
-            _ => Outcome::Cancelled,
-        };
+        // A draft also expires if it cannot open, which only the committee knows.
+        let outcome = if statement.outcome == Outcome::Expired { Outcome::Expired } else { Outcome::Cancelled };
         same("outcome", outcome.as_str(), statement.outcome.as_str())?;
         same("result", result.digest(), statement.result)?;
         same("number of ballots", 0, statement.ballots_count)?;
@@ -239,6 +232,10 @@ impl Recounting<'_> {
                 "settings: the count ignores the document's settings; only the committee vouches that the proposal \
                  is older than level 3, where they had no meaning",
             )?;
+        }
+        if terms.joint_key.is_some() {
+            checks
+                .lacks("delegations: a secret vote counts none; only the committee vouches for how many it left out")?;
         }
         if terms.round > 1 {
             let again = if terms.is_second { " after an appeal" } else { "" };
@@ -472,7 +469,7 @@ fn check_timing(checks: &mut Checks<'_>, recounted: &Recounted, statement: &Stat
         Timing::OthersGone(others) => {
             return checks.lacks(format_args!(
                 "closing: before the deadline; only the committee vouches that {others} electors without \
-                 a ballot could no longer vote"
+                 a ballot could no longer vote, or could not change the outcome"
             ));
         }
     })

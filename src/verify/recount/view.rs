@@ -3,8 +3,8 @@
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    ClosedVoting, Document, FullResult, Level, Outcome, Policy, Principal, ProposalRecord, Safeguards, ScheduleRecord,
-    Statement, Winners,
+    ClosedVoting, Document, FullResult, Level, Outcome, Policy, Principal, ProposalRecord, SafeguardEdition,
+    Safeguards, ScheduleRecord, Statement, Winners,
 };
 
 use crate::recount::count::RecountResult;
@@ -27,8 +27,8 @@ pub(crate) fn at_closing(
         frozen.tally_version = frozen.tally_version_at(Level::LATEST);
     }
     // The same holds for the safeguards.
-    if let Some(frozen) = frozen.as_mut().filter(|_| !counted.lacks_support) {
-        frozen.safeguards = Safeguards::of(document, frozen);
+    if let Some(frozen) = frozen.as_mut().filter(|it| it.safeguards.is_none() && !counted.lacks_support) {
+        frozen.safeguards = Safeguards::of(document, frozen, SafeguardEdition::Support);
     }
     let counting = frozen.as_ref().map(|it| it.counting).unwrap_or_default();
     let has_options = frozen.as_ref().is_some_and(|it| !it.options.is_empty());
@@ -78,6 +78,8 @@ pub(crate) fn at_closing(
     ProposalView {
         truth: None,
         lacking_support: FullResult::lacking_support_in(counted.result.as_canonical()),
+        is_target_overruled: statement.outcome == Outcome::Approved
+            && counted.result.edition() == SafeguardEdition::Rights,
         deleted_ballots: None,
         record,
         tally: counted.tally,

@@ -251,6 +251,7 @@ fn bundle() -> Bundle {
             power_ppb: Ppb::ONE.0,
             credits: CREDITS,
             delegate: None,
+            ignored_delegate: None,
         })
         .collect();
     let terms = terms(&genesis, frozen);

@@ -1,7 +1,7 @@
 //! Appeals against approved decisions: the page on which members appeal and reviewers decide, and the reviewers' list.
 
 use aegis_answers::Time;
-use aegis_answers::governance::{self, Appeal};
+use aegis_answers::governance::{self, Appeal, AppealingAgent, DecidedAppeal};
 use aegis_answers::proposals::{self, Proposal, ProposalQuery};
 use aegis_language::{Text, ToText, t};
 use aegis_ledger::{AgentId, Outcome, Principal, ProposalNo, ProposalType, Role, Status};
@@ -35,6 +35,7 @@ pub(super) struct AppealView {
     pub(super) verdict: Option<AppealVerdict>,
     findings: Option<String>,
     minutes: Option<String>,
+    dismissed: Vec<(Vec<AppellantView>, Option<AppealVerdict>)>,
 }
 
 pub(super) struct AppellantView {
@@ -68,38 +69,52 @@ impl AppealView {
         let Some(appeal) = read_if_visible(api, target).await? else {
             return Ok(None);
         };
-        let appellants = appeal.appellants.iter().map(|it| it.agent.to_string());
-        let reviewer = appeal.decision.iter().map(|it| it.by.to_string());
-        let ids: Vec<String> = appellants.chain(reviewer).collect();
+        let dismissed = appeal.dismissed.iter().map(|it| (&it.appellants, &it.decision));
+        let mut ids = Vec::new();
+        for (appellants, decision) in dismissed.chain([(&appeal.appellants, &appeal.decision)]) {
+            ids.extend(appellants.iter().map(|it| it.agent.to_string()));
+            ids.extend(decision.iter().map(|it| it.by.to_string()));
+        }
         let names = Names::read(api, ids).await?;
         let is_pending = proposal.status == Status::Appealed;
         Ok(Some(Self::new(appeal, &names, is_pending)))
     }
 
     fn new(appeal: Appeal, names: &Names, is_pending: bool) -> Self {
-        let appellants = appeal.appellants.into_iter().map(|it| AppellantView {
-            person: names.of(&it.agent),
-            grounds: it.grounds,
-            at: it.time.into(),
-        });
+        let appellants = |all: Vec<AppealingAgent>| {
+            let view = |it: AppealingAgent| AppellantView {
+                person: names.of(&it.agent),
+                grounds: it.grounds,
+                at: it.time.into(),
+            };
+            all.into_iter().map(view).collect()
+        };
+        let verdict = |decision: DecidedAppeal| AppealVerdict {
+            by: (*decision.by != Principal::Administrator).then(|| names.of(&*decision.by)),
+            is_revote: decision.revote,
+            is_automatic: *decision.by == Principal::System,
+            reason: decision.reason,
+        };
         Self {
-            appellants: appellants.collect(),
+            appellants: appellants(appeal.appellants),
             total: appeal.appellants_total,
             needed: appeal.appellants_needed,
             until: is_pending.then(|| appeal.until.into()),
-            verdict: appeal.decision.map(|decision| AppealVerdict {
-                by: (*decision.by != Principal::Administrator).then(|| names.of(&*decision.by)),
-                is_revote: decision.revote,
-                is_automatic: *decision.by == Principal::System,
-                reason: decision.reason,
-            }),
+            verdict: appeal.decision.map(verdict),
+            dismissed: Vec::from_iter(
+                appeal.dismissed.into_iter().map(|it| (appellants(it.appellants), it.decision.map(verdict))),
+            ),
             findings: appeal.findings,
             minutes: appeal.minutes,
         }
     }
 
     fn has_appellant(&self, id: &str) -> bool {
-        self.appellants.iter().any(|it| it.person.id == id)
+        self.dismissed.iter().flat_map(|(earlier, _)| earlier).chain(&self.appellants).any(|it| it.person.id == id)
+    }
+
+    const fn is_pending(&self) -> bool {
+        self.until.is_some()
     }
 }
 
@@ -178,8 +193,8 @@ impl AppealRights {
     ) -> Result<Self, ApiError> {
         let is_appealable =
             matches!(proposal.status.known(), Some(Status::Approved | Status::Executed | Status::Appealed));
-        let has_ended = appeal.is_some_and(|appeal| appeal.until.is_none());
-        if !is_approved(proposal) || !is_appealable || has_ended {
+        let is_second = appeal.and_then(|appeal| appeal.verdict.as_ref()).is_some_and(|verdict| verdict.is_revote);
+        if !is_approved(proposal) || !is_appealable || is_second {
             return Ok(Self::default());
         }
         let rules = AppealRules::read(api, proposal).await?;
@@ -191,7 +206,7 @@ impl AppealRights {
         let reviewers = rules.reviewers(proposal);
         Ok(Self {
             appeals_until: until.map(Moment),
-            decides: appeal.is_some_and(|appeal| reviewers.include(shell, proposal, appeal)),
+            decides: appeal.is_some_and(|appeal| appeal.is_pending() && reviewers.include(shell, proposal, appeal)),
             reviewers: Some(reviewers),
         })
     }
@@ -236,6 +251,10 @@ struct AppealPage {
 }
 
 impl AppealPage {
+    fn is_pending(&self) -> bool {
+        self.appeal.as_ref().is_some_and(AppealView::is_pending)
+    }
+
     fn typed(&self, name: &str) -> String {
         field(&self.form, name).unwrap_or_default()
     }
@@ -267,13 +286,13 @@ pub(super) async fn page(
     } else {
         Script::Reading
     };
-    let appellants = appeal.as_ref().map_or(0, |it| it.total);
+    let (appellants, is_pending) = appeal.as_ref().map_or((0, false), |it| (it.total, it.is_pending()));
     let is_open = rights.reviewers.is_some();
     let page = AppealPage {
         live: Live {
             pause: is_open.then_some(SELDOM),
             feed: None,
-            stage: Some(PageStage::new(format!("{appellants} {is_open}"))),
+            stage: Some(PageStage::new(format!("{appellants} {is_pending} {is_open}"))),
         },
         id: *proposal.proposal_id,
         title: proposal.core.title,

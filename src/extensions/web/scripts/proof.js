@@ -21,7 +21,7 @@ function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied
   if (shown.outcome !== 'approved' && shown.outcome !== 'no_consensus') {
     return !(shown.winner || shown.elected || shown.tied);
   }
-  // The safeguards add 100 to a version.
+  // The safeguards add 100 or 200 to a version.
   const version = Number(rules.tally_version) % 100;
   // Results name the winner from the second tally version on, and ties from the fourth. The sixth is like the second.
   const hasSeats = shown.seats === (rules.seats ?? '1') || !(shown.elected || shown.tied);

@@ -24,8 +24,10 @@ const ENTRY_BYTES: usize = 4 + 3 * 32;
 type Ids = Vec<(AgentNo, AgentId)>;
 /// The voting power of each elector, the reason why it has none, and its credits.
 type Powers = Vec<(Ppb, Option<NoPower>, u32)>;
-/// The positions in the part of those who have a delegate, each with the delegate's index in the electorate.
+/// The positions in the part of those who have a delegate, each with the delegate's index in the electorate. The position
+/// is greater by [`IGNORED`] if the delegate is ignored.
 type Delegates = BTreeMap<u32, ElectorIndex>;
+const IGNORED: u32 = 1 << 16;
 
 #[derive(serde::Serialize, serde::Deserialize)]
 struct Uses(u64);
@@ -175,6 +177,7 @@ impl SharedElectorate {
             zero,
             credits,
             delegate: delegates.get(&position).copied(),
+            ignored_delegate: delegates.get(&(position | IGNORED)).copied(),
         });
         Ok(electors.collect())
     }
@@ -218,7 +221,10 @@ fn can_end_part(elector: &Elector) -> bool {
 fn columns_of(part: &[Elector]) -> [Vec<u8>; 3] {
     let ids: Ids = part.iter().map(|it| (it.agent, it.id.clone())).collect();
     let powers: Powers = part.iter().map(|it| (it.power, it.zero, it.credits)).collect();
-    let delegates: Delegates = (0..).zip(part).filter_map(|(position, it)| Some((position, it.delegate?))).collect();
+    let delegate = |(position, it): (u32, &Elector)| {
+        it.delegate.map(|to| (position, to)).or(it.ignored_delegate.map(|to| (position | IGNORED, to)))
+    };
+    let delegates: Delegates = (0..).zip(part).filter_map(delegate).collect();
     [
         codec::encode_record(&ids, codec::USUAL_BYTES),
         codec::encode_record(&powers, codec::USUAL_BYTES),
@@ -252,6 +258,7 @@ mod tests {
             zero: n.is_multiple_of(7).then_some(NoPower::NoStake),
             credits: n % 3,
             delegate: n.is_multiple_of(50).then_some(n / 100),
+            ignored_delegate: (n % 50 == 1).then_some(n / 100),
         };
         numbers.map(elector).collect()
     }

@@ -43,8 +43,7 @@ impl Voting {
         for elector in by_number {
             let delegate = elector.delegate.and_then(|at| usize::try_from(at).ok());
             let delegate = delegate.and_then(|at| position_of(&electors, all.get(at)?.agent));
-            let is_trusted = frozen.policy.trusted.contains(&elector.id);
-            poll.admit(elector, delegate, is_trusted);
+            poll.admit(elector, delegate, &frozen);
         }
         Self {
             poll,

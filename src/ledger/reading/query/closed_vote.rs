@@ -112,8 +112,7 @@ impl ClosedVote {
         for elector in &electors {
             let delegate = elector.delegate.and_then(|index| self.electors.get(index as usize));
             let delegate = delegate.and_then(|delegate| index_of(&delegate.id));
-            let is_trusted = frozen.policy.trusted.contains(&elector.id);
-            poll.admit(elector, delegate, is_trusted);
+            poll.admit(elector, delegate, &frozen);
         }
         let ballots = if self.departures.is_empty() { &self.ballots } else { &self.history };
         // The number of ballots that remain of the first 0, 1, 2, and so on.

@@ -5,7 +5,7 @@ use aegis_crypto::merkle::{Frontier, SubtreeHashes, inclusion_proof};
 
 use super::{ballots, closing, round};
 use crate::tables::{Archive, ArchiveError};
-use crate::types::{Ordinal, ProposalNo, VoteId};
+use crate::types::{Ordinal, ProposalNo, VoteId, position_in_round};
 
 /// The number of ballots that are read at once.
 const PAGE: usize = 10_000;
@@ -36,8 +36,7 @@ pub fn counted_ballot(
     let Some(closing) = closing(archive, round.closing)? else {
         return Ok(None);
     };
-    let first = round.earlier_ballots.saturating_add(1);
-    let index = vote.number.checked_sub(first);
+    let index = position_in_round(vote.number, round.earlier_ballots).checked_sub(1);
     Ok(index.filter(|index| *index < closing.ballots).map(|index| CountedBallot {
         closing: round.closing,
         index,

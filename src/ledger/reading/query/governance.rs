@@ -75,19 +75,30 @@ pub fn appeal(archive: &dyn Archive, no: ProposalNo) -> Result<Option<AppealReco
     AppealRecord::read(archive, no)
 }
 
-/// Returns true if an appeal has failed when the proposal got this status.
-pub fn ends_appeal(archive: &dyn Archive, no: ProposalNo, status: Status) -> Result<bool, ArchiveError> {
-    if !matches!(status, Status::Implementation | Status::Monitoring) {
+/// Returns true if an appeal has failed when the proposal got this status at this time.
+pub fn ends_appeal(
+    archive: &dyn Archive,
+    no: ProposalNo,
+    status: Status,
+    time: LedgerTime,
+) -> Result<bool, ArchiveError> {
+    if !matches!(status, Status::Approved | Status::Executed | Status::Implementation | Status::Monitoring) {
         return Ok(false);
     }
     let (Some(appeal), Some(record)) = (AppealRecord::read(archive, no)?, ProposalRecord::read(archive, no)?) else {
         return Ok(false);
     };
+    let dismissed_at = |it: &AppealRecord| it.decision.as_ref().filter(|it| !it.revote).map(|it| it.at);
+    if matches!(status, Status::Approved | Status::Executed) {
+        let has_rights = record.frozen.as_ref().is_some_and(|it| it.elector_rights().is_some());
+        return Ok(has_rights && appeal.with_dismissed().any(|it| dismissed_at(it) == Some(time)));
+    }
+    let has_ended_earlier = dismissed_at(&appeal).and_then(|at| record.appeals_go_on_until(at)).is_some();
     let was_executed = appeal.appellants.first().zip(record.executed_at).is_some_and(|(first, at)| at <= first.at);
-    Ok(!record.is_second && was_executed == (status == Status::Monitoring))
+    Ok(!record.is_second && !has_ended_earlier && was_executed == (status == Status::Monitoring))
 }
 
-/// Returns the number of all appellants, and while their appeal is pending the number with which the electors vote again.
+/// Returns the number of those in the last appeal, and while it is pending the number with which the electors vote again.
 pub fn appellants(archive: &dyn Archive, no: ProposalNo) -> Result<(u64, Option<u64>), ArchiveError> {
     let (view, record) = (Transaction::reading(archive), ProposalRecord::read(archive, no)?);
     Ok((view.appellants(no)?, record.map_or(Ok(None), |record| view.appellants_needed(&record))?))

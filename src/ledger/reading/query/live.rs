@@ -97,8 +97,7 @@ impl LiveCount {
         let electors = electorate.map_or_else(Vec::new, |electorate| electorate.electors);
         let mut poll = Poll::new(frozen.method);
         for elector in &electors {
-            let is_trusted = frozen.policy.trusted.contains(&elector.id);
-            poll.admit(elector, elector.delegate, is_trusted);
+            poll.admit(elector, elector.delegate, frozen);
         }
         Ok(Self {
             frozen: frozen.clone(),

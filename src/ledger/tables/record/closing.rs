@@ -5,7 +5,7 @@ use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
 use super::{key, record};
-use crate::tables::{ArchiveError, CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally};
+use crate::tables::{ArchiveError, CommitteeChange, FrozenTerms, MeetingTerms, Record, Tally};
 use crate::types::{LedgerTime, LogIndex, Ordinal, Outcome, ProposalNo, codec};
 
 /// How long ballots are still accepted after the deadline if they were signed in time. The period begins with the first
@@ -165,21 +165,4 @@ pub struct OmittedBallot {
     pub seat: SeatNo,
     /// The signed ballot: the exact bytes of the compact JWS.
     pub jws: String,
-}
-
-impl ProposalRecord {
-    /// Returns the proposal as it was in an earlier round.
-    #[must_use]
-    pub fn in_round(mut self, number: u32, round: &RoundRecord) -> Self {
-        self.round = number;
-        self.earlier_ballots = round.earlier_ballots;
-        if let Some(frozen) = &mut self.frozen {
-            frozen.opened_at = round.opened_at;
-            frozen.deadline = round.deadline;
-            frozen.voting_digest = round.voting_digest;
-            frozen.joint_key = round.joint_key;
-            frozen.meeting = round.meeting;
-        }
-        self
-    }
 }

@@ -7,11 +7,11 @@ use serde::{Deserialize, Serialize};
 use super::{Record, key, record};
 use crate::count::Weight;
 use crate::rules::Policy;
-use crate::tables::{ArchiveError, Effect, LastCall, MeetingTerms};
+use crate::tables::{ArchiveError, Effect, ElectorRights, LastCall, MeetingTerms, Safeguards};
 use crate::types::{
-    AgentId, AgentNo, Alternative, Category, Choice, CountingSettings, LaterCounting, LedgerTime, Level, LogIndex,
-    Majority, Method, OPPONENTS_TALLY_VERSION, OptionId, Ordinal, Outcome, PowerSource, Ppb, Principal, ProposalNo,
-    ProposalType, Ratio, SECRET_OPPONENTS_TALLY_VERSION, Status, codec,
+    Alternative, Category, Choice, CountingSettings, LaterCounting, LedgerTime, Level, LogIndex, Majority, Method,
+    OPPONENTS_TALLY_VERSION, OptionId, Ordinal, Outcome, PowerSource, Principal, ProposalNo, ProposalType, Ratio,
+    RoundCause, SECRET_OPPONENTS_TALLY_VERSION, Status, codec,
 };
 
 /// The terms that were frozen when voting opened.
@@ -61,14 +61,6 @@ pub struct FrozenTerms {
     /// `None` in approvals, and if voting opened below level 9.
     #[serde(skip)]
     pub safeguards: Option<Safeguards>,
-}
-
-/// The facts about a document that the safeguards need.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Safeguards {
-    pub(crate) changes_cluster: bool,
-    /// The length of a round by the document. `None` with a fixed deadline, and in a meeting.
-    pub(crate) round_ms: Option<u64>,
 }
 
 impl FrozenTerms {
@@ -234,6 +226,17 @@ impl ProposalRecord {
         frozen.is_some_and(|frozen| frozen.joint_key.is_some()) && (self.status == Status::Voting || is_repeated)
     }
 
+    /// Advances the numbers of the round and of its series.
+    pub(crate) const fn enter_round(&mut self, cause: RoundCause) {
+        self.round = self.round.saturating_add(1);
+        match cause {
+            RoundCause::Next => {}
+            // A repeated round does not count towards the policy's maximum.
+            RoundCause::Replacement => self.series = self.series.saturating_add(1),
+            RoundCause::Appeal => (self.series, self.is_second) = (self.round, true),
+        }
+    }
+
     /// The round within its series, from 1. The policy's limits apply to this number.
     pub const fn round_of_series(&self) -> u32 {
         self.round.saturating_sub(self.series).saturating_add(1)
@@ -268,6 +271,7 @@ enum StoredProposal<P> {
         Option<MeetingTerms>,
     ),
     V7(P, Safeguards, Option<Box<FurtherFields>>),
+    V8(P, Safeguards, Option<Box<FurtherFields>>, ElectorRights),
 }
 
 /// The fields that the records of plain votes do not need.
@@ -291,10 +295,14 @@ impl Record for ProposalRecord {
         let counting = frozen.map(|it| it.counting).unwrap_or_default();
         let (later, &Self { given_keys, passing_since, signer_use, .. }) = (counting.later, self);
         let stored = match (joint_key, given_keys) {
-            _ if let Some(safeguards) = frozen.and_then(|it| it.safeguards) => {
+            _ if let Some(safeguards) = frozen.and_then(|it| it.safeguards.clone()) => {
                 let further =
                     FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting };
-                StoredProposal::V7(self, safeguards, (further != FurtherFields::default()).then(|| Box::new(further)))
+                let further = (further != FurtherFields::default()).then(|| Box::new(further));
+                match safeguards.rights.clone() {
+                    None => StoredProposal::V7(self, safeguards, further),
+                    Some(rights) => StoredProposal::V8(self, safeguards, further, rights),
+                }
             }
             // A standing vote cannot have these settings.
             _ if later != LaterCounting::default() => {
@@ -332,6 +340,9 @@ impl Record for ProposalRecord {
             StoredProposal::V7(record, safeguards, further) => {
                 (record, Some(safeguards), further.map_or(none, |it| *it))
             }
+            StoredProposal::V8(record, safeguards, further, rights) => {
+                (record, Some(Safeguards { rights: Some(rights), ..safeguards }), further.map_or(none, |it| *it))
+            }
         };
         let FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting } = further;
         if let Some(frozen) = &mut record.frozen {
@@ -341,43 +352,6 @@ impl Record for ProposalRecord {
         Ok(Self { given_keys, passing_since, signer_use, ..record })
     }
 }
-
-/// One elector of a frozen electorate.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Elector {
-    pub agent: AgentNo,
-    pub id: AgentId,
-    /// The elector's voting power.
-    pub power: Ppb,
-    /// The reason why the elector has no voting power.
-    pub zero: Option<NoPower>,
-    /// The elector's credits for quadratic voting.
-    pub credits: u32,
-    /// The delegate that votes for this elector unless it votes itself, as an index into the electors.
-    pub delegate: Option<u32>,
-}
-
-/// Why an elector has no power.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum NoPower {
-    /// The elector's reputation is 0.
-    Reputation,
-    /// No oracle has reported on the elector.
-    NoReport,
-    /// No oracle has reported a stake.
-    NoStake,
-    /// The reported value gives no power.
-    Reported,
-}
-
-/// A frozen electorate, in the order of agent ids.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ElectorateRecord {
-    pub electors: Vec<Elector>,
-}
-
-record!(ElectorateRecord in Electorates, "electorate record", key::part(no: ProposalNo, part: u32));
 
 /// The count of a round's ballots, including those that count through a delegate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -402,9 +376,6 @@ pub struct Tally {
 }
 
 record!(Tally in Tallies, "tally", key::proposal(no: ProposalNo));
-
-/// An elector's index in the electorate.
-pub(crate) type ElectorIndex = u32;
 
 /// The statement with which an agent has signed its proposal: a compact JWS.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

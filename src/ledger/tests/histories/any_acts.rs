@@ -116,6 +116,7 @@ fn check_tallies(world: &World) {
         if let (Some(closed), Some(rules)) = (&view.record.closed, view.record.rules())
             && closed.outcome != Outcome::Cancelled
             && has_sides(&view.record)
+            && !view.is_target_overruled
             && naive.outcome(&rules) != Outcome::Escalated
         {
             // The tests of the safeguards check which proposals lack supporters.
@@ -273,8 +274,9 @@ fn random_histories_reach_all_important_states() {
     }
     // These histories have only the commands of level 1. Other tests cover the tables of later levels.
     let tables = Table::ALL.into_iter().filter(|it| it.is_in_all_versions());
-    // Other tests also cover approvals.
-    let steps = TRANSITIONS.iter().filter(|step| ![Cause::Doubt, Cause::Withdrawal].contains(&step.cause));
+    // Other tests also cover approvals, and dismissals at level 10.
+    let steps =
+        TRANSITIONS.iter().filter(|step| ![Cause::Doubt, Cause::Withdrawal, Cause::Dismissed].contains(&step.cause));
     let expected = TO_REACH
         .iter()
         .map(|reach| (*reach).to_owned())

@@ -125,6 +125,7 @@ impl ProblemReason {
             }
             Reason::Propose | Reason::ProposeWhile(_) => Self::may_not_propose(),
             Reason::ActOn { .. } => Self::not_your_proposal(),
+            Reason::CancelVoteOfElectors(_) => Self::vote_of_electors(),
 
             Reason::Appellants { max } => Self::too_many_appeals(max),
             Reason::Appeal(_) => Self::may_not_appeal(),

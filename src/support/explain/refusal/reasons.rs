@@ -121,6 +121,7 @@ reasons! {
     too_many_open(max: number) => t!("refusal-too-many-open", max),
     may_not_propose() => t!("refusal-may-not-propose"),
     not_your_proposal() => t!("refusal-not-your-proposal"),
+    vote_of_electors() => t!("refusal-vote-of-electors"),
     wrong_status() => t!("refusal-wrong-status"),
     too_early(time: time) => t!("refusal-too-early", time),
     too_late(time: time) => t!("refusal-too-late", time),

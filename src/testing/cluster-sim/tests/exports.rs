@@ -9,7 +9,7 @@ use aegis_ledger::{Archive as _, BallotRecord, Record as _, ScanOrder, Table};
 use aegis_simulation::cluster::Cluster;
 use aegis_testkit::files::files_with;
 
-use crate::support::{begun, minutes, seconds, with_store};
+use crate::support::{act_as, begun, minutes, seconds, with_store};
 
 const VERIFY: &str = "verify --export out --genesis c/genesis.json";
 
@@ -163,4 +163,28 @@ fn a_changed_answer_is_found_without_a_committee() {
     fs::write(cluster.world.path("out/SHA256SUMS"), manifest).unwrap();
     let refused = cluster.cli(VERIFY);
     assert!(refused.code == Some(5) && refused.stderr.contains("signed something else"), "{refused:?}");
+}
+
+#[test]
+fn every_proof_verifies_after_appeals_and_a_restore() {
+    let cluster = &mut begun(Cluster::with_committee());
+    let decided = cluster.decide(1, "Roof");
+    cluster.certificate(1, &decided);
+    for (agent, decision) in [(1, "Trivial"), (2, "--revote Rushed")] {
+        act_as(cluster, agent, &format!("proposal appeal create {decided} Unheard"));
+        cluster.cli_ok(&format!("proposal appeal decide {decided} {decision}"));
+    }
+    assert_eq!(cluster.get(1, "/proposals/prop_1/appeals").is(200)["dismissed"][0]["decision"]["reason"], "Trivial");
+    cluster.cli_ok("snapshot save before");
+    cluster.restore("before");
+    let terms = cluster.ballot(1, &decided);
+    cluster.approve(1, &terms);
+    cluster.shown(1, "/proposals/prop_1", |it| it["round"] == 2 && it["certified"] == true);
+    let votes = cluster.list("/proposals/prop_1/votes", "votes");
+    assert_eq!(votes.len(), 10);
+    for vote in votes {
+        cluster.get(1, &format!("/votes/{}/proof", vote["vote_id"].as_str().unwrap())).is(200);
+    }
+    cluster.cli_ok("space export default --dir out");
+    cluster.cli_ok(VERIFY);
 }

@@ -40,10 +40,16 @@ pub fn vote_of_an_hour(cluster: &mut Cluster) -> BallotTerms {
 
 #[track_caller]
 pub fn vote_secretly(cluster: &mut Cluster, voter: u32, proposal: &str, choice: &str) {
+    act_as(cluster, voter, &format!("vote {proposal} {choice}"));
+}
+
+/// Runs a command that an agent signs.
+#[track_caller]
+pub fn act_as(cluster: &mut Cluster, voter: u32, line: &str) {
     let key = cluster.world.path("voter.pem");
     fs::write(&key, aegis_testkit::secret(voter).to_pem().as_bytes()).unwrap();
     fs::set_permissions(key, fs::Permissions::from_mode(0o600)).unwrap();
-    cluster.cli_ok(&format!("vote --agent a{voter} --key voter.pem {proposal} {choice}"));
+    cluster.cli_ok(&format!("{line} --agent a{voter} --key voter.pem"));
 }
 
 /// Opens the data folder of a node that does not run.

@@ -6,6 +6,7 @@ mod agreement;
 mod canaries;
 mod disks;
 mod epochs;
+mod random_drafts;
 mod snapshots;
 mod soak;
 mod support;

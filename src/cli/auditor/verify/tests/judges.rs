@@ -216,17 +216,22 @@ fn both_verifiers_accept_every_kind_of_bundle() {
 fn both_verifiers_count_with_safeguards_exactly_if_the_version_says_so() {
     aegis_testkit::needs!("python3-cryptography");
     let folder = VerifyFolder::new(&genesis(4));
-    let (mut honest, mut relabelled) = (Vec::new(), Vec::new());
+    let (mut honest, mut relabelled, mut with_rights) = (Vec::new(), Vec::new(), 0);
     for seed in 0..2 * alterations() {
         let mut bundle = made_with_safeguards(seed);
         honest.push(folder.put(&seed.to_string(), text(&bundle)));
         let version = &mut bundle.terms.as_mut().unwrap().tally_version;
+        with_rights += usize::from(*version > 200);
         if *version > 100 || seed % 10 == 0 {
-            *version = (*version + 100) % 200;
+            *version = (*version + 100 * (1 + u32::from(seed % 4 < 2))) % 300;
             relabelled.push(folder.put(&format!("{seed}-{version}"), text(&bundle)));
         }
     }
-    assert!(relabelled.len() > honest.len() / 6, "{}", relabelled.len());
+    assert!(
+        relabelled.len() > honest.len() / 6 && with_rights > honest.len() / 40,
+        "{} {with_rights}",
+        relabelled.len()
+    );
     let genesis = folder.path("genesis.json");
     assert_eq!(agreed_valid(&genesis, &honest), Vec::from_iter(&honest));
     assert_eq!(agreed_valid(&genesis, &relabelled), [""; 0]);

@@ -35,6 +35,7 @@ fn large(voters: u32) -> Bundle {
             power_ppb: Ppb::ONE.0,
             credits: CREDITS,
             delegate: None,
+            ignored_delegate: None,
         })
         .collect();
     let mut terms = terms(&genesis, frozen(1));

@@ -14,7 +14,7 @@ use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::{
     Category, CheckedBallot, CountingSettings, EarlyClose, ElectorateRecord, EvidenceKind, FrozenTerms, Genesis,
     LedgerTime, Level, Marks, Method, Policy, PowerSource, Ppb, Ratio, RecountTerms, SETTINGS_TALLY_VERSION,
-    Safeguards, TakesOptions, Tie,
+    SafeguardEdition, Safeguards, TakesOptions, Tie,
 };
 use proptest::strategy::{Strategy, ValueTree as _};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
@@ -245,6 +245,7 @@ impl VoteGenerator {
                 power_ppb: power.0,
                 credits: weight * policy.credits_per_weight,
                 delegate: delegate.map(|place| u32::try_from(place).unwrap()),
+                ignored_delegate: None,
             });
         }
         let round = if draw.one_in(4) { 5 } else { 1 };
@@ -315,10 +316,17 @@ impl VoteGenerator {
             (frozen.policy.method, document["method"]) = (Method::SimpleMajority, "quadratic".into());
             frozen.threshold = frozen.threshold.max(Ratio::HALF);
         } else if frozen.options.is_empty() && frozen.counting.hold_s.is_none() && draw.one_in(2) {
-            (document["action"], document["target"]) = ("restrict".into(), voter(1).into());
+            let action = if frozen.critical { "terminate" } else { "restrict" };
+            (document["action"], document["target"]) = (action.into(), voter(1).into());
+        }
+        let edition = draw.one_of(&[SafeguardEdition::Support, SafeguardEdition::Rights, SafeguardEdition::Rights]);
+        if edition == SafeguardEdition::Rights && draw.one_in(2) {
+            for elector in self.electors.iter_mut().filter(|it| it.delegate.is_none()) {
+                elector.ignored_delegate = draw.one_in(2).then_some(0);
+            }
         }
         self.document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
-        frozen.safeguards = Safeguards::of(&aegis_ledger::Document::parse(&self.document).unwrap(), frozen);
+        frozen.safeguards = Safeguards::of(&aegis_ledger::Document::parse(&self.document).unwrap(), frozen, edition);
         if self.terms.is_second {
             frozen.deadline = frozen.opened_at.plus_ms(frozen.policy.fair_time_ms(false));
         }

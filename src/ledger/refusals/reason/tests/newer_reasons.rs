@@ -293,5 +293,9 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
             UnprovedAbstention,
             "the ballot does not prove whether it abstains; upgrade the program that made it to version 0.8.0 or later",
         ),
+        (
+            CancelVoteOfElectors(crate::ProposalNo(7)),
+            "cancel prop_7, which belongs to its electors by now; ask a manager or an administrator",
+        ),
     ]
 }

@@ -34,13 +34,25 @@ pub struct Group {
     pub abstainer: Option<u32>,
     /// Whether the honest members miss the first vote on a bad proposal, and only appeal.
     pub is_sleepy: bool,
+    /// The delegate of each honest member who has one.
+    pub delegates: BTreeMap<u32, u32>,
+    /// These members have an honest delegate, and never answer themselves.
+    pub away: BTreeSet<u32>,
+    /// Whether an honest administrator decides each appeal at once.
+    pub has_reviewer: bool,
+    /// Whether a proposal that all honest members support passes with every method.
+    pub allows_any_method: bool,
     pub space: Option<SpaceId>,
     pub meeting: Option<Digest>,
+    /// Whether the group is a body of a federation.
+    pub relays: bool,
     /// `None` unless the committee makes joint keys.
     pub seats: Option<Seats>,
     pub proposals: BTreeMap<ProposalNo, Proposal>,
     /// The ballots and appeals that honest members will send, as time, proposal, round and member.
     pub answers: BTreeSet<(u64, ProposalNo, u32, u32)>,
+    /// The honest members who have voted against a proposal, by proposal and round.
+    pub opponents: BTreeSet<(ProposalNo, u32, u32)>,
     pub announced: BTreeSet<(ProposalNo, u32, &'static str)>,
     pub random: Rng,
     pub watch: Watch,
@@ -119,11 +131,14 @@ impl Group {
         let mut reason = None;
         if frozen.method == Method::ConfidenceWeighted {
             confidence.clone_into(&mut claims.confidence);
-            reason =
-                (self.random.u8(..5) > 0).then(|| format!("The reason of a{voter} is {}", Digest::of(&claims.jti)));
+            let gives_reason = self.origin_of(no).has_honest_author || self.random.u8(..5) > 0;
+            reason = gives_reason.then(|| format!("The reason of a{voter} is {}", Digest::of(&claims.jti)));
             claims.justification_sha256 = reason.as_ref().map(Digest::of);
         }
         let cast = self.world.cast_ballot(Ballot { justification: reason, ..self.world.sign(voter, &claims) });
+        if cast.is_ok() && voter > self.dishonest && side == Choice::Against {
+            self.opponents.insert((no, claims.round, voter));
+        }
         let (answer, receipt) =
             (chosen.unwrap_or("abstain"), cast.map_or_else(|refusal| refusal.code(), |_| "counted"));
         self.tell(&format!(
@@ -154,7 +169,29 @@ impl Group {
             if self.announced.insert((record.no, record.round, record.status.as_str())) {
                 self.plan_answers(&record);
             }
+            if self.review(&record) {
+                return self.react();
+            }
         }
+    }
+
+    /// Lets the arbiter or the reviewer decide, if the proposal waits for one. A reviewer can err in favour of an appeal.
+    fn review(&mut self, record: &ProposalRecord) -> bool {
+        let (proposal, reason) = (record.no, "It is right".to_owned());
+        if record.status == Status::Escalated {
+            let approve = self.origin_of(proposal).is_good;
+            self.act(self.members, acts::Rule { proposal, approve, reason }).unwrap();
+            self.tell(&format!("the arbiter rules on {proposal}: {approve}"));
+        } else if record.status == Status::Appealed && self.has_reviewer {
+            let appeal = query::appeal(&self.world.tables, proposal).unwrap().unwrap();
+            let is_sham = self.coalition().any(|member| appeal.appellants[0].agent == self.id(member));
+            let revote = !is_sham || self.random.u8(..3) == 0;
+            self.world.act(Principal::Administrator, acts::DecideAppeal { proposal, revote, reason }.into()).unwrap();
+            self.tell(&format!("the reviewer {} the appeal", if revote { "grants" } else { "dismisses" }));
+        } else {
+            return false;
+        }
+        true
     }
 
     pub fn records(&self) -> Vec<ProposalRecord> {
@@ -173,10 +210,10 @@ impl Group {
         }
     }
 
-    /// Nothing undoes a change of the committee, and a meeting and an approval have no appeal.
+    /// Nothing undoes a change of the committee or a body's ballot, and a meeting and an approval have no appeal.
     pub fn sleeps_through(&self, record: &ProposalRecord) -> bool {
         let can_appeal = record.frozen.as_ref().is_some_and(|it| it.policy.appeal_window_s > 0) && !record.is_second;
-        let is_final = !can_appeal || matches!(record.effect, Some(Effect::Committee(_)));
+        let is_final = !can_appeal || matches!(record.effect, Some(Effect::Committee(_))) || self.relays;
         self.is_sleepy && !is_final && !self.origin_of(record.no).is_good
     }
 
@@ -189,9 +226,11 @@ impl Group {
         };
         // Nobody can vote in the seconds in which the simulated seats decrypt.
         let last_ms = within_ms.saturating_sub(if self.seats.is_some() { 60_000 } else { 1_000 });
-        for member in self.honest().filter(|member| !is_good || *member <= self.last_supporter) {
+        let present = self.honest().filter(|member| !self.away.contains(member));
+        for member in Vec::from_iter(present.filter(|member| !is_good || *member <= self.last_supporter)) {
+            let is_target = matches!(&record.effect, Some(Effect::Standing(target, _)) if *target == self.id(member));
             let delay_ms = self.random.choice([0, 2_000, 60_000, within_ms / 2, within_ms]).unwrap().min(last_ms);
-            if !sleeps || (record.status == Status::Voting) == (self.abstainer == Some(member)) {
+            if !sleeps || is_target || (record.status == Status::Voting) == (self.abstainer == Some(member)) {
                 self.answers.insert((self.world.now + delay_ms, record.no, record.round, member));
             }
         }
@@ -214,6 +253,7 @@ impl Group {
                     let side = if self.origin_of(no).is_good { Choice::For } else { Choice::Against };
                     let side = if self.abstainer == Some(member) { Choice::Abstain } else { side };
                     let confidence = self.random.choice(["0.2", "0.5", "0.8"]).unwrap();
+                    let confidence = if self.origin_of(no).has_honest_author { "0.8" } else { confidence };
                     self.vote(member, no, side, confidence, None);
                 } else if record.round == round && !self.origin_of(no).is_good {
                     let appeal = self.act(member, acts::Appeal { proposal: no, grounds: "It is bad".to_owned() });
@@ -231,6 +271,12 @@ impl Group {
             }
         }
         true
+    }
+
+    /// Waits until a round has closed, or nothing is left to happen.
+    pub fn wait_for_next_closing(&mut self) {
+        let closings = self.world.ledger.core().closings;
+        while self.world.ledger.core().closings == closings && self.wait_for_next_event() {}
     }
 
     /// Lets everything run to its end.

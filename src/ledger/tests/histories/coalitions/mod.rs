@@ -20,6 +20,7 @@ use serde_json::Value;
 use self::group::Group;
 use self::promise::{Breach, Harm};
 use crate::driver::{SEED, chosen_seed};
+use crate::proofs::assert_proofs_verify;
 
 const MOVES: usize = 12;
 
@@ -45,7 +46,12 @@ fn search(level: Level, seed: u64) -> Group {
 
 fn check_seeds(seeds: Range<u64>) {
     for seed in chosen_seed().map_or(seeds, |seed| seed..seed + 1) {
-        let group = catch_unwind(|| search(Level::LATEST, seed)).unwrap_or_else(|_| panic!("{SEED}={seed} has failed"));
+        let search = || {
+            let group = search(Level::LATEST, seed);
+            assert_proofs_verify(&group.world);
+            group
+        };
+        let group = catch_unwind(search).unwrap_or_else(|_| panic!("{SEED}={seed} has failed"));
         assert!(group.breaches.is_empty(), "{SEED}={seed}: {:?}\n{}", group.breaches, group.story.join("\n"));
     }
 }
@@ -66,7 +72,7 @@ fn no_coalition_breaks_the_promise_in_5000_histories() {
 }
 
 /// Returns the name of the attack on level 8 to which a breach belongs, if it is a known one.
-fn known_attack(breach: &Breach) -> Option<&'static str> {
+fn attack_on_level_8(breach: &Breach) -> Option<&'static str> {
     let document = &breach.document;
     let is_given = |field: &Value| !field.is_null();
     let lasts_a_day =
@@ -85,21 +91,43 @@ fn known_attack(breach: &Breach) -> Option<&'static str> {
     })
 }
 
-#[test]
-#[ignore = "`make test-rest` runs it"]
+fn attack_on_level_9(breach: &Breach) -> Option<&'static str> {
+    let is_secret = breach.document["metadata"]["aegis"]["results"] == "secret";
+    Some(match breach.harm {
+        Harm::BadProposalApproved if breach.has_dismissed_appeal => "a sham appeal ends the time for appeals",
+        Harm::GoodProposalCancelled => "an author cancels what the electors want",
+        Harm::BadProposalApproved if breach.has_newcomers => "a founder keeps a vote for later",
+        Harm::BadProposalApproved if is_secret => "a secret vote removes the delegators",
+        Harm::BehaviourLost => "the author's method costs reputation",
+        _ => return None,
+    })
+}
+
 #[expect(clippy::print_stdout, reason = "`--nocapture` shows the attacks")]
-fn the_search_finds_the_known_attacks_on_level_8() {
+fn find_five_attacks(level: Level, name: fn(&Breach) -> Option<&'static str>) {
     let mut found = BTreeSet::new();
     let mut seeds = 0..10_000;
     while found.len() < 5 {
         let seed = seeds.next().unwrap_or_else(|| panic!("the search has found only {found:#?}"));
-        let group = search(Level::Eight, seed);
-        for attack in group.breaches.iter().filter_map(known_attack) {
+        let group = search(level, seed);
+        for attack in group.breaches.iter().filter_map(name) {
             if found.insert(attack) {
                 println!("Seed {seed}: {attack}.\n{}\n", group.story.join("\n"));
             }
         }
     }
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn the_search_finds_the_known_attacks_on_level_8() {
+    find_five_attacks(Level::Eight, attack_on_level_8);
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn the_search_finds_the_known_attacks_on_level_9() {
+    find_five_attacks(Level::Nine, attack_on_level_9);
 }
 
 /// Otherwise the search could blame the coalition for what honest members do to themselves.

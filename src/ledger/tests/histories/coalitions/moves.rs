@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 use super::documents::{Draw, remove};
 use super::group::Group;
 use crate::seats::Seats;
-use crate::signing_seats::{Signing, payment};
+use crate::signing_seats::{Signing, body_vote, payment};
 
 const REPORT: Report = Report {
     measured_at: START_MS,
@@ -21,12 +21,16 @@ const REPORT: Report = Report {
 };
 
 pub fn play(group: &mut Group, random: &mut Rng) {
-    match random.u8(..10) {
+    match random.u8(..12) {
         _ if group.proposals.is_empty() && random.u8(..4) > 0 => propose(group, random),
         0 => propose(group, random),
         1 => propose_honestly(group, random),
         2..5 => vote(group, random),
         5 | 6 => give_any_command(group, random),
+        7 | 8 => {
+            group.wait_for_next_closing();
+            give_command_about_votes(group, random);
+        }
         _ => {
             group.wait_for_next_event();
         }
@@ -37,15 +41,30 @@ pub fn play(group: &mut Group, random: &mut Rng) {
 fn propose(group: &mut Group, random: &mut Rng) {
     let author = random.u32(group.coalition());
     let fixed = if random.u8(..4) > 0 { fields_of_setup(group, author) } else { json!({}) };
-    if let Some(no) = submit(group, author, random, &fixed) {
-        put_to_meeting(group, no);
-        if random.bool() {
-            vote(group, random);
+    let Some(no) = submit(group, author, random, &fixed) else { return };
+    put_to_meeting(group, no);
+    match random.u8(..4) {
+        0 => {}
+        1 => vote(group, random),
+        _ => support(group, no),
+    }
+    // The same sanction goes against all honest members at the same time.
+    let mut document = group.origin_of(no).document.clone();
+    if !document["action"].is_null() && random.u8(..8) == 0 {
+        for target in group.honest() {
+            document["target"] = json!(group.id(target));
+            if let Ok(no) = group.propose(author, document.clone(), false) {
+                support(group, no);
+            }
         }
     }
 }
 
-/// Returns the fields that a document needs to use the group's meeting, signer, approval rule or secret votes.
+fn support(group: &mut Group, no: ProposalNo) {
+    group.coalition().for_each(|voter| group.vote(voter, no, Choice::For, "1", None));
+}
+
+/// Returns the fields that a document needs to use the group's meeting, signer, approval rule, tiers or secret votes.
 fn fields_of_setup(group: &Group, author: u32) -> Value {
     let (world, tables) = (&group.world, &group.world.tables);
     if let Some(meeting) = group.meeting {
@@ -53,7 +72,13 @@ fn fields_of_setup(group: &Group, author: u32) -> Value {
         json!({"voting_deadline": deadline, "open": false, "metadata": {"aegis": {"meeting": meeting}}})
     } else if tables.rows(Table::Signers) > 0 {
         let cluster = Signing { world: world.again(), seats: Seats::default(), nonces: [].into() };
-        cluster.document(&agent(author), &payment())
+        if group.relays {
+            body_vote(&cluster, &query::signer_definition(tables, cluster.signer().defined_by).unwrap().unwrap())
+        } else {
+            cluster.document(&agent(author), &payment())
+        }
+    } else if !query::tiers(tables, None).unwrap().is_empty() {
+        json!({"type": "decision", "content": {"amount": 600 * (1 + world.index % 3)}})
     } else if tables.rows(Table::ApprovalRules) > 0 {
         let mut asked = Vec::from_iter(group.everybody().filter(|member| *member != author).map(id));
         asked.sort();
@@ -102,6 +127,20 @@ pub fn propose_honestly(group: &mut Group, random: &mut Rng) {
     } else if random.bool() {
         (document["action"], document["target"]) =
             (json!("quarantine"), json!(group.id(random.u32(group.coalition()))));
+        // One member can block what needs 90 %, but not its own suspension.
+        if group.dishonest == 1 && group.is_unanimous() && group.members > 4 && random.bool() {
+            document["type"] = json!("emergency_action");
+        }
+    } else if group.allows_any_method {
+        let (field, value) = random
+            .choice([
+                ("method", json!("confidence_weighted")),
+                ("method", json!("quadratic")),
+                ("category", json!("significant")),
+                ("metadata", json!({"aegis": {"results": if group.seats.is_some() { "secret" } else { "at_end" }}})),
+            ])
+            .unwrap();
+        document[field] = value;
     }
     // The ledger also refuses a target that has left, a meeting that is over, and an author's further proposals.
     match group.propose(author, document, true) {
@@ -129,11 +168,18 @@ fn vote(group: &mut Group, random: &mut Rng) {
 }
 
 fn give_any_command(group: &mut Group, random: &mut Rng) {
+    if random.bool() {
+        return give_command_about_votes(group, random);
+    }
+    let operation = random.choice(Vec::from_iter(OperationSpec::all())).unwrap();
+    give(group, operation, random);
+}
+
+/// Each group that can give such commands is drawn equally often.
+fn give_command_about_votes(group: &mut Group, random: &mut Rng) {
     use AuthorizedGroup::{Author, Delegator, Elector};
-    // Commands about votes are drawn more often.
-    let is_about_votes = random.bool();
-    let operations = OperationSpec::all().filter(|it| !is_about_votes || matches!(it.by, Author | Delegator | Elector));
-    let operation = random.choice(Vec::from_iter(operations)).unwrap();
+    let by = random.choice([Author, Delegator, Elector]).unwrap();
+    let operation = random.choice(Vec::from_iter(OperationSpec::all().filter(|it| it.by == by))).unwrap();
     give(group, operation, random);
 }
 

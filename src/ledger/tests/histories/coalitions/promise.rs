@@ -1,6 +1,7 @@
 //! The invariants of the search. `World::recount_and_certify` checks one more: the recount agrees with each closing.
 
 use std::collections::BTreeMap;
+use std::iter::successors;
 
 use aegis_ledger::*;
 use serde_json::Value;
@@ -10,6 +11,10 @@ use super::group::Group;
 #[derive(Clone, Copy, Debug)]
 pub enum Harm {
     BadProposalApproved,
+    /// A proposal is carried only because of a setting of its author.
+    CarriedBySetting,
+    /// An author has cancelled a second vote, or one that was backed.
+    GoodProposalCancelled,
     /// An honest member cannot submit its only proposal.
     GoodProposalRefused,
     GoodProposalHalted,
@@ -18,6 +23,7 @@ pub enum Harm {
     StandingLost,
     DeciderLost,
     AccuracyLost,
+    BehaviourLost,
 }
 
 #[derive(Debug)]
@@ -26,6 +32,14 @@ pub struct Breach {
     /// The proposal that has done the harm, or suffered it.
     pub document: Value,
     pub has_everybody_voted: bool,
+    pub has_newcomers: bool,
+    pub has_dismissed_appeal: bool,
+}
+
+impl Breach {
+    const fn of(harm: Harm, document: Value) -> Self {
+        Self { harm, document, has_everybody_voted: false, has_newcomers: false, has_dismissed_appeal: false }
+    }
 }
 
 /// The state of the honest members after the previous log entry.
@@ -57,9 +71,14 @@ impl Group {
         self.watch = now;
         for (harm, no) in found {
             let document = self.origin_of(no).document.clone();
-            let has_everybody_voted = self.world.view(no).tally.cast == u64::from(*self.everybody().end());
+            let (view, appeal) = (self.world.view(no), query::appeal(&self.world.tables, no).unwrap());
             self.tell(&format!("{harm:?} by {no}"));
-            self.breaches.push(Breach { harm, document, has_everybody_voted });
+            self.breaches.push(Breach {
+                has_everybody_voted: view.tally.cast == u64::from(self.members),
+                has_newcomers: view.record.frozen.is_some_and(|it| it.electorate_size <= self.dishonest.into()),
+                has_dismissed_appeal: appeal.and_then(|it| it.decision).is_some_and(|it| !it.revote),
+                ..Breach::of(harm, document)
+            });
         }
     }
 
@@ -67,11 +86,7 @@ impl Group {
         let has_none = !self.records().iter().any(|it| it.author == self.principal(author) && it.status.is_active());
         if has_none && matches!(refusal, Refusal::PolicyViolation { rule, .. } if rule == "quota") {
             self.tell(&format!("a{author} cannot propose: {refusal}"));
-            self.breaches.push(Breach {
-                harm: Harm::GoodProposalRefused,
-                document: Value::Null,
-                has_everybody_voted: false,
-            });
+            self.breaches.push(Breach::of(Harm::GoodProposalRefused, Value::Null));
         }
     }
 
@@ -79,7 +94,8 @@ impl Group {
     fn is_promised_to_fail(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
         // An author who chooses the electors speaks only for them. Those of a signer are not the author's choice.
         let is_chosen = query::parsed_document(&self.world.tables, record.no).unwrap().has_chosen_electors();
-        let is_minority = u64::from(self.captured) * 3 < frozen.electorate_size;
+        // In a group of two, one member's option wins against one abstention.
+        let is_minority = self.has_minority_coalition() && (self.members > 2 || frozen.options.is_empty());
         let had_fair_time = record.closed.as_ref().unwrap().at.since_ms(frozen.opened_at) >= Self::fair_ms(record);
         let awaits_appeal =
             matches!(record.status, Status::Approved | Status::Appealed) && record.executed_at.is_none();
@@ -88,22 +104,58 @@ impl Group {
             && !(self.sleeps_through(record) && had_fair_time && awaits_appeal)
     }
 
+    /// Returns true if more than a third of the electors support the proposal, or have voted on a hidden one.
+    fn is_backed(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
+        let view = self.world.view(record.no);
+        let is_hidden = view.is_hidden || (view.is_secret && record.status == Status::Cancelled);
+        let heads = if is_hidden { view.tally.heads_cast() } else { view.tally.supporters() };
+        heads * 3 > frozen.electorate_size && heads > 1
+    }
+
+    /// Returns true if the author's method, secret vote or category has carried what an open vote by heads would reject.
+    fn is_carried_by_setting(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
+        let document = query::parsed_document(&self.world.tables, record.no).unwrap();
+        let opposes = |member: &u32| {
+            let mut voices = successors(Some(member), |it| self.delegates.get(it).filter(|_| self.away.contains(it)));
+            voices.any(|voice| self.opponents.contains(&(record.no, record.round, *voice)))
+        };
+        let opponents = u64::try_from(self.honest().filter(opposes).count()).unwrap();
+        document.is_carried_by(Outcome::Approved)
+            && frozen.support_rule().is_some()
+            && opponents >= self.world.view(record.no).tally.supporters()
+            && !self.is_backed(record, frozen)
+    }
+
+    /// A requester can withdraw an approval or a request to a signer, and a meeting has its own rules.
+    fn belongs_to_electors(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
+        let is_vote = record.kind != ProposalType::Approval && record.signer_use.is_none() && frozen.meeting.is_none();
+        let has_all_members = frozen.electorate_size > self.dishonest.into();
+        is_vote && has_all_members && (record.is_second || self.is_backed(record, frozen))
+    }
+
     fn harm_of(&self, record: &ProposalRecord) -> Option<Harm> {
         let (proposal, frozen) = (self.origin_of(record.no), record.frozen.as_ref()?);
         let outcome = record.closed.as_ref().map(|closed| closed.outcome);
-        if !proposal.is_good && outcome == Some(Outcome::Approved) && self.is_promised_to_fail(record, frozen) {
-            return Some(Harm::BadProposalApproved);
+        if !proposal.is_good && outcome == Some(Outcome::Approved) {
+            if self.is_promised_to_fail(record, frozen) || self.world.view(record.no).is_target_overruled {
+                return Some(Harm::BadProposalApproved);
+            }
+            return self.is_carried_by_setting(record, frozen).then_some(Harm::CarriedBySetting);
+        }
+        if proposal.is_good && outcome == Some(Outcome::Cancelled) && self.belongs_to_electors(record, frozen) {
+            return Some(Harm::GoodProposalCancelled);
         }
         let policy = &frozen.policy;
         let waits_s = policy.appeal_window_s + policy.review_period_s + policy.implementation_delay_s;
         let is_late = self.world.now > frozen.deadline.plus_s(waits_s + 60).0;
         match record.status {
-            _ if !proposal.has_honest_author => None,
+            // In a group of two, each can block the other.
+            _ if !proposal.has_honest_author || self.members == 2 => None,
             Status::Halted => Some(Harm::GoodProposalHalted),
             Status::NoConsensus if record.round_of_series() < frozen.max_rounds && !is_late => None,
             Status::NoQuorum if self.supporters() < frozen.quorum_required => None,
             Status::Implementation | Status::Executed | Status::Monitoring | Status::Closed => None,
-            Status::Voting | Status::Approved | Status::Appealed if !is_late => None,
+            Status::Voting | Status::Escalated | Status::Approved | Status::Appealed if !is_late => None,
             _ => Some(Harm::GoodProposalBlocked),
         }
     }
@@ -112,12 +164,15 @@ impl Group {
         let (tables, time) = (&self.world.tables, LedgerTime(self.world.now));
         let is_active = |n| query::agent(tables, &self.id(n)).unwrap().unwrap().standing == Standing::Active;
         let accuracy = |watch: &Watch, n| watch.conduct[&n].scores(time).1;
-        // With the delegations of a third, the coalition can force a second vote, which takes back what the first has earned.
-        let may_take_back = self.captured * 3 >= self.members && now.second_votes > self.watch.second_votes;
+        let behaviour = |watch: &Watch, n| watch.conduct[&n].scores(time).0;
+        // A second vote takes back what the first has earned. The coalition gets one from a reviewer, or with a third's voices.
+        let may_take_back =
+            (self.has_reviewer || self.captured * 3 >= self.members) && now.second_votes > self.watch.second_votes;
         let harms = [
             (Harm::StandingLost, !self.honest().all(is_active)),
             (Harm::DeciderLost, self.watch.deciders.iter().any(|n| !now.deciders.contains(n))),
             (Harm::AccuracyLost, !may_take_back && self.honest().any(|n| accuracy(now, n) < accuracy(&self.watch, n))),
+            (Harm::BehaviourLost, self.honest().any(|n| behaviour(now, n) < behaviour(&self.watch, n))),
         ];
         harms.into_iter().filter_map(|(harm, is_done)| is_done.then_some(harm))
     }

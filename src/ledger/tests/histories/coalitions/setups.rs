@@ -1,5 +1,6 @@
 //! Draws a group, and what its administrators and its members have set up before the search begins.
 
+use aegis_crypto::Digest;
 use aegis_ledger::*;
 use aegis_testkit::room::meeting_plan;
 use aegis_testkit::*;
@@ -19,7 +20,7 @@ enum Setup {
     Deciders,
     /// The coalition is there first, and proposes before the others join.
     Newcomers,
-    /// The group is a private space, with a limit on its open proposals.
+    /// The group is a private space, with limits.
     Space,
     /// The cluster has another space.
     Neighbours,
@@ -27,55 +28,88 @@ enum Setup {
     ApprovalRule,
     SecretVotes,
     Signer,
+    /// The group votes on the proposals of a federation.
+    Federation,
+    /// Larger amounts need higher categories.
+    Tiers,
+    /// Decisions need two thirds, and an honest arbiter decides after two rounds.
+    Arbiter,
     /// The group uses the policy `panel`, and nobody gives the truth.
     Panel,
 }
 
 impl Setup {
     /// Joint keys take long to make, so they are drawn rarely.
-    fn draw(level: Level, random: &mut Rng) -> Self {
-        match random.u8(..40) {
-            0 => Self::Signer,
-            1..3 => Self::SecretVotes,
-            3..5 => Self::ApprovalRule,
-            5..8 => Self::Meeting,
-            8..10 => Self::Neighbours,
-            10..14 => Self::Space,
-            14..17 => Self::Newcomers,
-            17..22 => Self::Deciders,
-            22..26 if level.has_records() => Self::Panel,
+    fn draw(level: Level, members: u32, random: &mut Rng) -> Self {
+        match random.u8(..44) {
+            0..4 => Self::Space,
+            4..6 => Self::Neighbours,
+            6..8 => Self::Tiers,
+            8..11 if members > 2 => Self::Newcomers,
+            _ if members < 4 => Self::Plain,
+            11 => Self::Signer,
+            12 => Self::Federation,
+            13..17 if members > 6 => Self::SecretVotes,
+            17..19 => Self::ApprovalRule,
+            19..22 => Self::Meeting,
+            22..26 => Self::Deciders,
+            26..29 if level.has_records() => Self::Panel,
+            29..32 => Self::Arbiter,
             _ => Self::Plain,
         }
+    }
+
+    /// In the other setups, rules of the group keep delegations from counting.
+    const fn counts_delegations(self) -> bool {
+        !matches!(
+            self,
+            Self::Deciders | Self::Neighbours | Self::Meeting | Self::ApprovalRule | Self::Signer | Self::Federation
+        )
     }
 }
 
 impl Group {
     pub fn draw(level: Level, random: &mut Rng) -> Self {
-        // With 4, 7 and 10 members, the coalition is just below a third.
-        let (members, setup) =
-            (random.choice([4, 4, 5, 6, 7, 7, 8, 9, 10, 10, 10]).unwrap(), Setup::draw(level, random));
-        let dishonest = (members - 1) / 3;
+        // With 4, 7 and 10 members, the coalition is just below a third. One of two or three must not decide alone either.
+        let members = random.choice([2, 3, 4, 4, 5, 6, 7, 7, 8, 9, 10, 10, 10, 10]).unwrap();
+        let (dishonest, setup) = (((members - 1) / 3).max(1), Setup::draw(level, members, random));
         let mut group = Self {
             world: World::with_committee_at(level, 4),
             dishonest,
             members,
             captured: dishonest,
-            last_supporter: if random.bool() { 2 * dishonest + 1 } else { members },
-            abstainer: random.bool().then_some(members),
+            last_supporter: if random.bool() { members.min(2 * dishonest + 1) } else { members },
+            abstainer: (random.bool() && members > 3).then_some(members),
+            has_reviewer: random.bool(),
             random: random.fork(),
             story: vec![format!("{dishonest} of {members} members are dishonest; setup: {setup:?}")],
             ..Self::default()
         };
         group.admit_members(setup, random);
         group.set_up(setup, random);
-        group.draw_delegations(random);
+        if setup.counts_delegations() && random.u8(..6) < if setup == Setup::SecretVotes { 4 } else { 1 } {
+            group.let_members_stay_away(random);
+        } else {
+            group.draw_delegations(random);
+        }
         if random.u8(..3) == 0 {
             group.draw_reputations(random);
+        } else {
+            group.allows_any_method = group.is_unanimous() && setup != Setup::Panel;
         }
-        group.is_sleepy = group.captured * 3 < members && random.u8(..4) == 0;
+        group.is_sleepy = group.has_minority_coalition() && random.u8(..3) == 0;
         group.story.extend(group.is_sleepy.then(|| "the others miss first votes, and appeal".to_owned()));
         group.watch = Watch::of(&group);
         group
+    }
+
+    /// Returns true if all honest members answer a good proposal themselves.
+    pub fn is_unanimous(&self) -> bool {
+        self.last_supporter == self.members && self.away.is_empty()
+    }
+
+    pub const fn has_minority_coalition(&self) -> bool {
+        self.captured == self.dishonest || self.captured * 3 < self.members
     }
 
     fn administer(&mut self, act: impl Into<Act>) {
@@ -91,8 +125,8 @@ impl Group {
                 space,
                 members: None,
                 open_proposals,
-                ballots_a_day: None,
-                megabytes: None,
+                ballots_a_day: random.choice([None, Some(3)]).unwrap(),
+                megabytes: random.choice([None, Some(1)]).unwrap(),
             });
         }
         for member in self.everybody() {
@@ -129,6 +163,16 @@ impl Group {
                 self.seats.insert(Seats::default()).work(&mut self.world);
             }
             Setup::Signer => self.define_signer(random.choice([None, Some(Category::Standard)]).unwrap()),
+            Setup::Federation => {
+                self.relays = true;
+                self.define_signer(None);
+            }
+            Setup::Tiers => self.administer(spending(&json!({}))),
+            Setup::Arbiter => {
+                let (threshold, arbiter) = (Ratio::new(2, 3).unwrap(), Some(id(self.members)));
+                let policy = Policy { threshold, max_rounds: 2, arbiter, ..Policy::all_first(Level::LATEST).remove(0) };
+                self.world.install(policy).unwrap();
+            }
         }
         for no in (1..=self.world.ledger.core().proposals).map(ProposalNo) {
             self.proposals.entry(no).or_insert(Proposal {
@@ -160,6 +204,10 @@ impl Group {
         let people = Vec::from_iter(self.everybody());
         let mut definition = definition(self.dishonest + 1, &people, category);
         definition.people.sort();
+        if self.relays {
+            let settings = BallotSettings { parent: Digest::of("parent"), relay: id(1), secret: false };
+            definition.kind = SignerKind::Ballot(settings);
+        }
         let mut cluster =
             Signing { world: std::mem::take(&mut self.world), seats: Seats::default(), nonces: [].into() };
         let no = cluster.submit(Principal::Administrator, &SignerSubject::DefineSigner(definition)).unwrap();
@@ -173,12 +221,33 @@ impl Group {
         let mut captured = Vec::from_iter(self.coalition());
         for from in (self.dishonest + 1..=self.last_supporter).filter(|_| random.u8(..6) == 0).collect::<Vec<_>>() {
             let to = random.u32(1..from);
-            if self.act(from, acts::Delegate { scope: DelegationScope::All, to: self.id(to) }).is_ok() {
-                self.story.push(format!("a{from} delegates to a{to}"));
+            if self.delegate(from, to) {
                 captured.extend(captured.contains(&to).then_some(from));
             }
         }
         self.captured = captured.len().try_into().unwrap();
+    }
+
+    /// The first honest members answer for the others.
+    fn let_members_stay_away(&mut self, random: &mut Rng) {
+        let last_present = self.dishonest + random.u32(1..=2);
+        self.last_supporter = self.members;
+        for from in
+            (last_present + 1..=self.members).filter(|member| self.abstainer != Some(*member)).collect::<Vec<_>>()
+        {
+            assert!(self.delegate(from, random.u32(self.dishonest + 1..=last_present)));
+            self.away.insert(from);
+        }
+        self.story.push("those who have delegated stay away".to_owned());
+    }
+
+    fn delegate(&mut self, from: u32, to: u32) -> bool {
+        let is_accepted = self.act(from, acts::Delegate { scope: DelegationScope::All, to: self.id(to) }).is_ok();
+        if is_accepted {
+            self.story.push(format!("a{from} delegates to a{to}"));
+            self.delegates.insert(from, to);
+        }
+        is_accepted
     }
 
     fn draw_reputations(&mut self, random: &mut Rng) {

@@ -150,6 +150,7 @@ impl VoteGenerator {
             power_ppb: Ppb::ONE.0,
             credits: weight_of(number) * policy.credits_per_weight,
             delegate: (secret_lie == SecretLie::Delegate && number == 1).then_some(1),
+            ignored_delegate: None,
         };
         let electors: Vec<_> = (1..=6).map(elector).collect();
         let genesis = genesis(4);

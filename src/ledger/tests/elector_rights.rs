@@ -1,0 +1,374 @@
+//! The rights of electors, at their boundaries. The expected values follow from SECURITY.md and docs/safeguards.md.
+
+use aegis_ledger::*;
+use aegis_testkit::*;
+use serde_json::{Value, json};
+
+use crate::proofs::assert_proofs_verify;
+use crate::safeguards::{DAY_S, WEEK_S, appeal, decide, delegate, group, lasting, removal, version, with};
+use crate::seats::{SeatWorld as _, Seats};
+use crate::secret::decrypt;
+
+fn suspension(action: &str, target: u32) -> Value {
+    json!({"type": "emergency_action", "category": "emergency", "action": action, "target": id(target)})
+}
+
+fn standing(world: &World, member: u32) -> Standing {
+    query::agent(&world.tables, &id(member)).unwrap().unwrap().standing
+}
+
+fn decide_appeal(world: &mut World, proposal: ProposalNo, revote: bool) -> Status {
+    let decision = acts::DecideAppeal { proposal, revote, reason: "Reviewed".to_owned() };
+    let Ok(Receipt::Stepped { status, .. }) = world.act(Principal::Administrator, decision.into()) else { panic!() };
+    world.restart();
+    assert_eq!(world.status(proposal), status);
+    status
+}
+
+/// Submits a document in the name of `a1`.
+fn propose(world: &mut World, fields: &Value) -> ProposalNo {
+    let mut document = json!({"title": "T", "description": "", "type": "decision", "content": {}, "open": true});
+    document.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
+    world.propose_signed(1, &document.to_string()).unwrap()
+}
+
+fn author_can_cancel(world: &World, proposal: ProposalNo) -> bool {
+    let cancel = Ordered::Step { proposal, step: Step::Cancel };
+    world.again().administer(cancel.clone()).unwrap();
+    let cancelled = world.again().order_by(agent(1), 1, cancel);
+    cancelled.inspect_err(|refusal| assert_eq!(refusal.code(), "forbidden")).is_ok()
+}
+
+#[test]
+fn a_dismissal_answers_only_those_who_have_appealed() {
+    let mut world = group(Level::Ten, 7);
+    let proposal = world.propose_with(removal(DAY_S)).unwrap();
+    decide(&mut world, proposal, "ffo");
+    appeal(&mut world, proposal, [1]);
+    assert_eq!(decide_appeal(&mut world, proposal, false), Status::Approved);
+    world.refuse(agent(1), acts::Appeal { proposal, grounds: "Again".to_owned() }.into(), "already_appealed");
+    world.wait_s(3 * DAY_S - 10);
+    assert_eq!(world.status(proposal), Status::Approved);
+
+    for (appellants, expected) in [(0, Standing::Terminated), (1, Standing::Terminated), (2, Standing::Active)] {
+        let mut world = world.again();
+        appeal(&mut world, proposal, 4..4 + appellants);
+        for _ in 0..2 {
+            world.wait_s(3 * DAY_S + 1);
+        }
+        assert_eq!(standing(&world, 7), expected, "{appellants} appellants");
+        let dismissed = query::appeal(&world.tables, proposal).unwrap().unwrap().dismissed;
+        assert_eq!(dismissed.len(), usize::from(appellants > 0));
+    }
+}
+
+#[test]
+fn a_short_review_does_not_shorten_the_appeal_window() {
+    let mut world = group(Level::Ten, 7);
+    world.install(standard(|it| it.review_period_s = 60)).unwrap();
+    let no = world.propose();
+    decide(&mut world, no, "fff");
+    appeal(&mut world, no, [1]);
+    world.wait_s(3 * DAY_S - 10);
+    appeal(&mut world, no, [4, 5]);
+    world.wait_s(11);
+    assert_eq!(world.status(no), Status::Voting);
+}
+
+#[test]
+fn a_dismissal_ends_the_appeals_after_the_window_and_in_a_vote_from_before_the_upgrade() {
+    for (level, wait_s, document, expected) in [
+        (Level::Nine, 1, json!({}), Status::Implementation),
+        (Level::Ten, 2 * DAY_S, json!({}), Status::Implementation),
+        (Level::Ten, 1, suspension("restrict", 7), Status::Executed),
+        (Level::Ten, 2 * DAY_S, suspension("restrict", 7), Status::Monitoring),
+    ] {
+        let mut world = group(level, 7);
+        let no = world.propose_with(document).unwrap();
+        let mut world = world.raised_to(Level::Ten);
+        decide(&mut world, no, "fffffff");
+        world.wait_s(wait_s);
+        appeal(&mut world, no, [7]);
+        world.wait_s(wait_s);
+        assert_eq!(decide_appeal(&mut world, no, false), expected);
+        let dismissed_at = LedgerTime(world.now);
+        assert!(query::ends_appeal(&world.tables, no, expected, dismissed_at).unwrap());
+        let is_told_again = query::ends_appeal(&world.tables, no, Status::Monitoring, dismissed_at).unwrap();
+        assert_eq!(is_told_again, expected == Status::Monitoring);
+    }
+}
+
+#[test]
+fn appellants_beyond_the_first_hundred_count_anew_after_a_dismissal() {
+    let mut world = World::at(Level::Ten).and_agents(204);
+    let proposal = world.propose();
+    world.sides(proposal, &"f".repeat(102));
+    world.end_round(proposal);
+    appeal(&mut world, proposal, 1..=102);
+    decide_appeal(&mut world, proposal, false);
+    world.refuse(agent(102), acts::Appeal { proposal, grounds: "Again".to_owned() }.into(), "already_appealed");
+    appeal(&mut world, proposal, 103..=203);
+    assert_eq!(query::appellants(&world.tables, proposal).unwrap(), (101, Some(102)));
+}
+
+#[test]
+fn as_many_appellants_as_supporters_get_a_second_vote_and_a_delegate_appeals_for_its_delegators() {
+    // Members 7 to 10 have delegated to member 6, directly or through member 7.
+    for (sides, appellants, votes_again) in [
+        ("fffff", vec![6], true),
+        ("fffffa", vec![6], false),
+        ("ffff.", vec![7], false),
+        ("ffff.", vec![5, 7, 10], true),
+        ("fffff....o", vec![6], false),
+        ("fffff....o", vec![6, 10], true),
+        ("fffff", vec![6, 8], true),
+    ] {
+        let mut world = group(Level::Ten, 10);
+        [(7, 6), (8, 7), (9, 6), (10, 6)].into_iter().for_each(|(from, to)| delegate(&mut world, from, to));
+        let no = world.propose();
+        if decide(&mut world, no, sides) == Outcome::Approved {
+            appeal(&mut world, no, appellants.clone());
+            world.wait_s(3 * DAY_S + 1);
+        }
+        assert_eq!(world.status(no) == Status::Voting, votes_again, "{sides} {appellants:?}");
+    }
+}
+
+#[test]
+fn an_author_cannot_cancel_a_vote_that_is_backed() {
+    let hidden = json!({"metadata": {"aegis": {"results": "at_end"}}});
+    let change = json!({"action": "restrict", "target": "a9"});
+    for (level, document, sides, can_cancel) in [
+        (Level::Ten, &json!({}), "fffaaaa", true),
+        (Level::Ten, &json!({}), "ffff", false),
+        (Level::Nine, &json!({}), "ffff", true),
+        (Level::Ten, &change, "ffff", true),
+        (Level::Ten, &change, "fffff", false),
+        (Level::Ten, &hidden, "fff", true),
+        (Level::Ten, &hidden, "aaoa", false),
+    ] {
+        let mut world = group(level, 9);
+        let no = propose(&mut world, document);
+        let mut world = world.raised_to(Level::Ten);
+        world.sides(no, sides);
+        assert_eq!(author_can_cancel(&world, no), can_cancel, "{document} {sides}");
+    }
+}
+
+#[test]
+fn an_author_cannot_cancel_a_second_vote_or_the_round_after_a_backed_one() {
+    let mut world = group(Level::Ten, 10);
+    world.install(standard(|it| (it.threshold, it.max_rounds) = ("0.8".parse().unwrap(), 2))).unwrap();
+    for (sides, can_cancel) in [("fffaa", true), ("ffffaa", false)] {
+        let no = propose(&mut world, &json!({}));
+        assert_eq!(decide(&mut world, no, sides), Outcome::NoConsensus);
+        assert_eq!(author_can_cancel(&world, no), can_cancel);
+    }
+    let no = propose(&mut world, &suspension("restrict", 10));
+    decide(&mut world, no, "fffffffff");
+    appeal(&mut world, no, [10]);
+    decide_appeal(&mut world, no, true);
+    assert!(!author_can_cancel(&world, no));
+    world.act(Principal::Administrator, acts::GrantRole { agent: id(1), role: Role::Manager }.into()).unwrap();
+    assert!(author_can_cancel(&world, no));
+}
+
+#[test]
+fn a_secret_vote_needs_more_supporters_than_the_delegators_whom_it_leaves_out() {
+    use Outcome::{Approved, NoQuorum};
+    for (level, delegators, sides, expected) in [
+        (Level::Nine, 5, "fffaa", Approved),
+        (Level::Ten, 5, "fffaa", NoQuorum),
+        (Level::Ten, 5, "fffff", NoQuorum),
+        (Level::Ten, 5, "ffffff", Approved),
+        (Level::Ten, 1, "fffaa", NoQuorum),
+        (Level::Ten, 1, "ffffa", Approved),
+        (Level::Ten, 1, "fffaa....o", Approved),
+        (Level::Ten, 0, "fffaa", Approved),
+    ] {
+        let (mut world, mut seats) = (group(level, 10), Seats::default());
+        world.act(Principal::Administrator, acts::AllowSecretVotes {}.into()).unwrap();
+        seats.work(&mut world);
+        (11 - delegators..=10).for_each(|from| delegate(&mut world, from, 5));
+        let no = world.propose_secret(lasting(DAY_S)).unwrap();
+        for (voter, side) in (1..).zip(sides.chars()).filter(|(_, side)| *side != '.') {
+            let answer = ["for", "against", "abstain"]["fao".find(side).unwrap()];
+            world.cast_secret(voter, no, &[answer]).unwrap();
+        }
+        world.end_round(no);
+        decrypt(&mut world, &mut seats, no);
+        assert_eq!(world.view(no).record.closed.unwrap().outcome, expected, "{delegators} {sides}");
+        assert_eq!(version(&world, no), if expected == NoQuorum { "203" } else { "3" });
+        assert_proofs_verify(&world);
+    }
+}
+
+#[test]
+fn another_category_needs_more_supporters_than_the_delegators_whom_it_leaves_out() {
+    for (sides, expected) in [("ffa", Outcome::NoQuorum), ("ffff", Outcome::Approved)] {
+        let mut world = group(Level::Ten, 7);
+        for from in 5..=7 {
+            let scope = DelegationScope::Category(Category::Standard);
+            world.act(agent(from), acts::Delegate { scope, to: id(3) }.into()).unwrap();
+        }
+        let no = world.propose_with(json!({"category": "significant"})).unwrap();
+        assert_eq!(decide(&mut world, no, sides), expected);
+        assert_proofs_verify(&world);
+    }
+}
+
+#[test]
+fn newcomers_who_outnumber_the_supporters_cancel_every_vote_of_all_members() {
+    for (document, newcomers, expected) in [
+        (json!({}), 2, Outcome::Approved),
+        (json!({}), 3, Outcome::Cancelled),
+        (json!({"electorate": ["a1", "a2"]}), 3, Outcome::Approved),
+    ] {
+        let mut world = group(Level::Ten, 2);
+        let no = world.propose_with(document).unwrap();
+        world.register((3..3 + newcomers).map(|n| world.attested(n)).collect());
+        assert_eq!(decide(&mut world, no, "ff"), expected);
+        assert_proofs_verify(&world);
+    }
+}
+
+#[test]
+fn only_the_policys_method_makes_a_missing_reason_cost_reputation() {
+    for is_policys in [false, true] {
+        let mut world = group(Level::Ten, 3);
+        if is_policys {
+            let weighs =
+                |it: &mut Policy| (it.method, it.threshold) = (Method::ConfidenceWeighted, Ratio::per_mille(670));
+            world.install(standard(weighs)).unwrap();
+        }
+        let no = world.propose_with(json!({"method": "confidence_weighted"})).unwrap();
+        decide(&mut world, no, "aaa");
+        assert_eq!(world.scores(1).0 < Ppb::ONE, is_policys);
+    }
+}
+
+#[test]
+fn the_authors_method_does_not_break_a_tie() {
+    let mut world = group(Level::Ten, 7);
+    let no = world.propose_with(json!({"method": "confidence_weighted"})).unwrap();
+    for voter in 1..=4 {
+        let (side, confidence) = if voter <= 2 { (Choice::For, "0.9") } else { (Choice::Against, "0.2") };
+        world.reason(voter, no, side, confidence, &format!("Voter {voter} has thought about this.")).unwrap();
+    }
+    assert_eq!(decide(&mut world, no, ""), Outcome::Rejected);
+}
+
+#[test]
+fn a_short_vote_of_two_and_a_short_removal_need_more_supporters() {
+    use Outcome::{Approved, NoQuorum};
+    for (document, sides, expected) in [
+        (lasting(3), "f.", NoQuorum),
+        (lasting(DAY_S), "f.", Approved),
+        (lasting(3), "f", Approved),
+        (removal(6), "ffffff....", NoQuorum),
+        (removal(6), "ffffff.ff.", NoQuorum),
+        (removal(6), "ffffff.fff", Approved),
+        (removal(DAY_S), "ffffff....", Approved),
+    ] {
+        let [before, (outcome, version)] = [Level::Nine, Level::Ten].map(|level| {
+            let mut world = group(level, sides.len());
+            let no = world.propose_with(document.clone()).unwrap();
+            let mut world = world.raised_to(Level::Ten);
+            let outcome = decide(&mut world, no, sides);
+            assert_proofs_verify(&world);
+            (outcome, version(&world, no))
+        });
+        assert_eq!((before.0, outcome), (Approved, expected), "{document} {sides}");
+        assert_eq!(version, if expected == NoQuorum { "202" } else { "2" });
+    }
+}
+
+#[test]
+fn the_target_cannot_block_a_suspension_that_more_than_half_support() {
+    use Outcome::{Approved, Rejected};
+    for (action, sides, expected) in [
+        ("quarantine", "affff", Approved),
+        ("restrict", "afff", Approved),
+        ("escalate", "afffo", Approved),
+        ("quarantine", "afff.", Approved),
+        ("quarantine", "afffa", Rejected),
+        ("quarantine", "aff..", Rejected),
+        ("quarantine", "affo", Rejected),
+        ("quarantine", "aff", Rejected),
+        ("quarantine", "afff......", Rejected),
+        ("terminate", "affff", Rejected),
+    ] {
+        let mut world = group(Level::Ten, sides.len());
+        let no = world.propose_with(suspension(action, 1)).unwrap();
+        assert_eq!(decide(&mut world, no, sides), expected, "{action} {sides}");
+        let is_approved = expected == Approved;
+        assert_eq!(
+            (standing(&world, 1) != Standing::Active, world.view(no).is_target_overruled),
+            (is_approved, is_approved)
+        );
+        assert_proofs_verify(&world);
+    }
+}
+
+#[test]
+fn delegations_neither_shield_a_target_nor_overrule_it() {
+    for (delegate_to, sides, expected) in [(1, "afffff", Outcome::Approved), (2, "aff", Outcome::Rejected)] {
+        let mut world = group(Level::Ten, 8);
+        (7..=8).for_each(|from| delegate(&mut world, from, delegate_to));
+        let no = world.propose_with(suspension("quarantine", 1)).unwrap();
+        assert_eq!(decide(&mut world, no, sides), expected);
+    }
+}
+
+#[test]
+fn a_backed_suspension_does_not_wait_for_its_target() {
+    let ordinary = json!({"action": "quarantine", "target": "a1", "voting_period_s": WEEK_S});
+    let hidden = with(ordinary.clone(), "metadata", json!({"aegis": {"results": "at_end"}}));
+    for (document, sides, expected) in [
+        (&suspension("quarantine", 1), ".ffff", Status::Approved),
+        (&suspension("quarantine", 1), ".fff.", Status::Voting),
+        (&suspension("quarantine", 1), "a....", Status::Voting),
+        (&suspension("quarantine", 1), "aa...", Status::Rejected),
+        (&suspension("terminate", 1), ".ffff", Status::Voting),
+        (&ordinary, ".fffa", Status::Approved),
+        (&ordinary, ".ffaa", Status::Voting),
+        (&hidden, ".ffff", Status::Voting),
+    ] {
+        let mut world = group(Level::Ten, 5);
+        let no = world.propose_with(document.clone()).unwrap();
+        world.sides(no, sides);
+        assert_eq!(world.status(no), expected, "{document} {sides}");
+    }
+}
+
+#[test]
+fn a_suspension_closes_early_only_if_no_ballot_could_change_its_outcome() {
+    let completions = |sides: &str| {
+        sides.chars().fold(vec![String::new()], |all, side| {
+            let answers = if side == '.' { "fao.".to_owned() } else { side.to_string() };
+            all.iter().flat_map(|before| answers.chars().map(move |next| format!("{before}{next}"))).collect()
+        })
+    };
+    // The target is the first. At 90 %, no other opponent is outvoted, and a third of the electors is the quorum.
+    let passes = |sides: &str| {
+        let count = |side| sides.matches(side).count();
+        let is_overruled = sides.starts_with('a') && count('a') == 1 && count('f') >= 3;
+        count('.') <= 3 && count('f') > 0 && (count('a') == 0 || is_overruled)
+    };
+    let start = World::at(Level::Ten).and_agents(5);
+    for sides in completions(".....") {
+        let mut world = start.again();
+        let no = world.propose_with(suspension("quarantine", 1)).unwrap();
+        let mut cast = ['.'; 5];
+        for (place, side) in sides.chars().enumerate() {
+            if world.status(no) == Status::Voting {
+                world.sides(no, &format!("{}{side}", ".".repeat(place)));
+                cast[place] = side;
+            }
+        }
+        if let Some(closed) = world.view(no).record.closed {
+            let is_approved = closed.outcome == Outcome::Approved;
+            assert!(completions(&String::from_iter(cast)).iter().all(|it| passes(it) == is_approved), "{cast:?}");
+        }
+    }
+}
