@@ -3,7 +3,7 @@
 # `build` compiles the program like `make release`. `packed` takes a finished one from the context, for `make image`.
 ARG SOURCE
 
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 RUN apt-get update \
     && apt-get install -y --no-install-recommends libclang-dev python3 \
     && rm -rf /var/lib/apt/lists/*

@@ -141,7 +141,7 @@ fmt: ## Format the code
 .PHONY: types
 types: ## Write clients/js/types from the JavaScript client
 	@scripts/deps node_modules
-	tests/clients/node_modules/.bin/tsc --project clients/js
+	tests/clients/node_modules/typescript-7/bin/tsc --project clients/js
 
 .PHONY: reference
 reference: deps ## Write the reference of commands, events, errors and levels in docs
@@ -189,8 +189,8 @@ lint-scripts: ## Lint Python, JavaScript and shell scripts, and check their type
 	flake8 --max-line-length 115 $(PYTHON) $(PYTHON_SCRIPTS) examples/frameworks tests/frameworks
 	for script in $(PYTHON_SCRIPTS); do /usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON) $$script; done
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
-	tests/clients/node_modules/.bin/tsc --project clients/js --noEmit
-	tests/clients/node_modules/.bin/tsc --project src/extensions/web
+	tests/clients/node_modules/typescript-7/bin/tsc --project clients/js --noEmit
+	tests/clients/node_modules/typescript-7/bin/tsc --project src/extensions/web
 	shellcheck $(filter-out $(UNCHECKED_SCRIPTS) $(PYTHON_SCRIPTS),$(SCRIPTS))
 
 .PHONY: chart-check

@@ -211,6 +211,7 @@ def verify(envelope: bytes, cluster: str, committees: list[Committee]) -> tuple[
     number(agreed["view"])
     require(epoch < len(committees), f"the committee of epoch {epoch} is not known")
     committee = committees[epoch]
+    require(bool(committee.seats), f"epoch {epoch} has no committee")
     seats = [key_of(seat["public_key"]) for seat in committee.seats]
     places = {key.kid: place for place, key in enumerate(seats)}
 

@@ -474,7 +474,8 @@ class Round:
         if rule is None:
             return counted
         if counted.outcome in ("rejected", "no_consensus", "escalated") and rule.target is not None:
-            if support.own_supporters >= rule.needed and counting.passes_without(rule.target, self.electors, rules):
+            is_backed = support.own_supporters >= rule.needed
+            if is_backed and counting.passes_without(rule.target, self.electors, rules):
                 return counted._replace(outcome="approved")
         lacking = verify_support.lacking(rule, support) if counted.outcome == "approved" else None
         if lacking is None:

@@ -1,4 +1,4 @@
-"""Verifies signed texts, trees and checkpoints of a bundle, as docs/certificates.md and docs/formats describe
+"""Verifies signed texts, foundings, trees and checkpoints, as docs/certificates.md and docs/formats describe
 them. It shares no code with Aegis."""
 
 import hashlib
@@ -9,7 +9,7 @@ from math import floor
 from typing import Any, Iterable, NamedTuple
 
 from verify_certificate import (
-    JWK, SIGNED_JWK, Committee, base64_strict, base64url, key_of, number, read_json, require, shaped,
+    JWK, SEAT, SIGNED_JWK, Committee, base64_strict, base64url, key_of, number, read_json, require, shaped,
 )  # fmt: skip
 
 ONE = 10**9
@@ -28,6 +28,10 @@ REGISTRATION = {
 ORDER = {
     "aud": str, "sub": str, "command": str, "digest": str, "jti?": str, "seq?": Written,
     "iat": Written, "exp?": Written,
+}  # fmt: skip
+FOUNDING = {
+    "aud": str, "incarnation": Written, "epoch": Written, "since": Written, "head": str,
+    "seats": [SEAT | {"public_key": SIGNED_JWK}], "iat": Written, "*": None,
 }  # fmt: skip
 
 
@@ -115,6 +119,23 @@ def signed(jws: str, typ: str, jwk: dict[str, str], form: Any) -> Any:
     return shaped(claims, form, typ)
 
 
+def founding(data: bytes, cluster: str, genesis: dict[str, Any]) -> tuple[int, Committee]:
+    """Verifies the file of a founding, and returns the epoch that it begins and its committee."""
+    file = shaped(read_json(data), {"version": str, "statements": [str]}, "the founding")
+    require(file["version"] == "1", "the founding has another version")
+    keys = shaped(genesis.get("administrators"), [SIGNED_JWK], "administrators")
+    administrators, said = {key_of(jwk).kid: jwk for jwk in keys}, {}
+    for jws in file["statements"]:
+        kid = shaped(read_json(base64url(jws.partition(".")[0])), {"kid": str, "*": None}, "a header")["kid"]
+        require(kid in administrators and kid not in said, "the founding is signed by a stranger, or twice")
+        said[kid] = signed(jws, "aegis-founding+jws", administrators[kid], FOUNDING)
+    require(2 * len(said) > len(administrators), "too few administrators have signed the founding")
+    claims, *others = said.values()
+    require(all(other == claims for other in others), "the administrators have signed different foundings")
+    require(claims["aud"] == cluster, "the founding is of another cluster")
+    return number(claims["epoch"]), Committee(number(claims["since"]), claims["seats"])
+
+
 class Cluster(NamedTuple):
     id: str
     registrar: dict[str, str]
@@ -149,7 +170,7 @@ def signed_act(cluster: Cluster, agent: str, act: dict[str, Any], at_ms: int) ->
 
 def included(leaf: bytes, place: int, size: int, proof: list[bytes]) -> bytes:
     """The root to which an RFC 6962 inclusion proof leads from a leaf."""
-    require(place < size, "the entry is beyond the checkpoint")
+    require(place < size, "the entry is beyond the signed tree")
     node, last, path = sha256(b"\0", leaf), size - 1, list(proof)
     while last:
         if place & 1 or place < last:

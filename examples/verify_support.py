@@ -58,7 +58,8 @@ def rule_of(
     """Returns the support that a vote with safeguards needs, or None if it sets its own limits."""
     policy, is_change = terms["policy"], changes_cluster(document)
     has_own_numbers = ("meeting" in terms and not opposes_in_meeting) or document["type"] == "approval"
-    if edition == WITHOUT or has_own_numbers or policy["tally_closes"] or policy["power"] not in ("equal", "record"):
+    sets_own_limits = has_own_numbers or policy["tally_closes"] or policy["power"] not in ("equal", "record")
+    if edition == WITHOUT or sets_own_limits:
         return None
     time = int(terms["deadline_ms"]) - int(terms["opened_at_ms"])
     time = time if hold_s is None else min(time, hold_s * 1_000)

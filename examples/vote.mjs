@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Casts a ballot with the client in clients/js. It needs Node 20 or newer.
+// Casts a ballot with the client in clients/js.
 //
 //     vote.mjs http://127.0.0.1:8003 prop_1 demo-1 demo-1.pem for
 

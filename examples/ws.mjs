@@ -1,13 +1,9 @@
 #!/usr/bin/env node
 // Prints events, one JSON text a line. If the connection breaks, it connects again and misses no event.
-// It needs Node 22; or Node 20.10 with --experimental-websocket; or the package `ws`.
 //
 //     ws.mjs ws://127.0.0.1:8006/consensus        from now on
 //     ws.mjs ws://127.0.0.1:8006/consensus 0.0    from the beginning
 
-import { createRequire } from 'node:module';
-
-const WebSocket = globalThis.WebSocket ?? createRequire(import.meta.url)('ws');
 const [url = 'ws://127.0.0.1:8006/consensus', from] = process.argv.slice(2);
 const GONE = 4410;
 let next = from;
@@ -21,21 +17,13 @@ function follow() {
     next = `${index}.${ordinal + 1}`;
     console.log(data);
   };
-  // If a connection fails, Node 20 reports only an error. If it breaks later, there are an error and a close event.
-  let retry = () => {
-    retry = () => {};
-    setTimeout(follow, 1000);
-  };
-  socket.onerror = () => {
-    console.error(`${url} cannot be reached`);
-    retry();
-  };
+  socket.onerror = () => console.error(`${url} cannot be reached`);
   socket.onclose = ({ code, reason }) => {
     console.error(`closed with ${code} ${reason}`);
     if (code === GONE) {
       process.exit(1);
     }
-    retry();
+    setTimeout(follow, 1000);
   };
 }
 

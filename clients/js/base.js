@@ -5,7 +5,7 @@ import { nodesOf } from './endpoints.js';
 import { Invalid, Mismatch, Refused, Unanswered, Undecided, Unserved } from './errors.js';
 import { checkJointKey, encryptAnswer } from './secret.js';
 import { canonical, readUnverified, sha256, toHex, votingDigest } from './signing.js';
-import { agreed, decisionOf, isCounted, verify, walk } from './verifying.js';
+import { agreed, decisionOf, isInTree, verifyRound, walk } from './verifying.js';
 import { withZoneOffsets } from './zones.js';
 
 const BASE = '/api/v1/consensus';
@@ -160,6 +160,13 @@ const withSaltOf = (earlier, document) => {
   return canonical(Object.keys(metadata).length || earlier.metadata ? { ...members, metadata } : members);
 };
 
+/**
+ * @typedef {{
+ *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean, plainHttp?: string | readonly string[],
+ *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
+ * }} Options
+ */
+
 /** The part of `Client` that pages need. */
 export class BaseClient {
   /**
@@ -177,10 +184,7 @@ export class BaseClient {
    * @param {string | readonly string[]} endpoints
    * @param {string} [agent]
    * @param {Key} [key]
-   * @param {{
-   *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean, plainHttp?: string | readonly string[],
-   *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
-   * }} [options]
+   * @param {Options} [options]
    */
   constructor(endpoints, agent = '', key = undefined, options = {}) {
     const { genesis = '', token, plainHttp, timeoutS = 30 } = options;
@@ -307,7 +311,7 @@ export class BaseClient {
     for await (const cast of this.each(own, 'votes')) {
       last = `${cast.round}` === statement.round ? cast.signature : last;
     }
-    return last === signature && isCounted(signature, await this.get(`${path}/proof`), statement.ballots_root);
+    return last === signature && isInTree(signature, await this.get(`${path}/proof`), statement.ballots_root);
   }
 
   // Taking part
@@ -650,6 +654,15 @@ export class BaseClient {
   }
 
   /**
+   * Returns the committees that administrators have appointed. Pages accept none.
+   * @returns {Promise<import('./verifying.js').Founded[]>}
+   * @protected
+   */
+  async _founded() {
+    return [];
+  }
+
+  /**
    * If the genesis document names a committee, no node can deny it.
    * @protected
    */
@@ -716,7 +729,7 @@ export class BaseClient {
       file.result = canonical(results.full_result);
     }
     const changes = said.epoch === '0' ? [] : await this.#committeeChanges();
-    const decision = await verify(canonical(file), this._trusted(), changes);
+    const decision = await verifyRound(canonical(file), this._trusted(), changes, await this._founded());
     if (decision.statement.proposal !== proposal) {
       throw new Invalid(`the certificate of ${proposal} belongs to ${decision.statement.proposal}`);
     }
@@ -752,9 +765,9 @@ export class BaseClient {
     if (!this._knowsCommittee()) {
       return (await this.get(`/committee?epoch=${epoch}`)).members;
     }
-    const committees = await walk(this.genesis, epoch === 0 ? [] : await this.#committeeChanges());
+    const committees = await walk(this.genesis, epoch === 0 ? [] : await this.#committeeChanges(), await this._founded());
     const committee = committees[epoch];
-    if (!committee) {
+    if (!committee?.seats.length) {
       throw new Invalid(`nothing proves the committee of epoch ${epoch}, which has made the key of this vote`);
     }
     return committee.seats;

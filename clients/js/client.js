@@ -1,11 +1,13 @@
-// The client: its base, and the requests for approvals and signatures.
+// The client: its base, verdicts, and the requests for approvals and signatures.
 
 import { BaseClient, NEWS_S, NO_COMMITTEE, PAUSE_S, now, pathOf, sleep, unlessAborted } from './base.js';
 import { listed } from './endpoints.js';
 import { AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
+import { foundedBy, newestSeats } from './foundings.js';
 import { isOwn, isRequestFor, runOf } from './requests.js';
 import { canonical, sha256, votingDigest } from './signing.js';
-import { approvers, verify } from './verifying.js';
+import { expecting, verifyVerdict } from './verdicts.js';
+import { approvers, verifyRound } from './verifying.js';
 
 const DAY_S = 86_400;
 const NOT_APPROVED = ['rejected', 'no_quorum', 'no_consensus', 'expired', 'cancelled'];
@@ -28,9 +30,75 @@ const ATTEMPTS_MAX = 20;
  * the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents signatures
  * for another cluster. `timeoutS` is the time in which one of the nodes must answer; with 0 each node is asked once.
  * With `acceptUncertified`, the nodes of a cluster without a committee are believed. `fetch` replaces the function that
- * sends requests.
+ * sends requests. `foundings` are the texts of the files with which administrators have appointed committees, from the
+ * same source as `genesis`.
  */
 export class Client extends BaseClient {
+  #foundings;
+
+  /**
+   * @param {string | readonly string[]} endpoints
+   * @param {string} [agent]
+   * @param {import('./signing.js').Key} [key]
+   * @param {import('./base.js').Options & { foundings?: readonly string[] }} [options]
+   */
+  constructor(endpoints, agent = '', key = undefined, options = {}) {
+    super(endpoints, agent, key, options);
+    this.#foundings = options.foundings ?? [];
+    if (this.#foundings.length) {
+      this._trusted();
+    }
+  }
+
+  /**
+   * Waits until a proposal has ended for good, and verifies its verdict. With `content`, it returns only for the
+   * expected yes.
+   * @param {string} proposal
+   * @param {number} withinS
+   * @param {import('./verdicts.js').Expectation & { signal?: AbortSignal }} [options]
+   * @returns {Promise<import('./verdicts.js').Verdict>}
+   */
+  async verdict(proposal, withinS, { signal, ...expected } = {}) {
+    const [meet, end, founded] = [expecting(expected), now() + withinS, await this._founded()];
+    const genesis = !this.genesis && await this._believesNodes() ? await this._read('/genesis') : this._trusted();
+    for (;;) {
+      try {
+        const text = await unlessAborted(this._read(pathOf(proposal, `verdict?wait=${this.#newsS(end)}s`)), signal);
+        const verdict = await verifyVerdict(text, genesis, founded, this.acceptUncertified);
+        if (verdict.statement.proposal !== proposal) {
+          throw new Invalid(`the verdict of ${proposal} belongs to ${verdict.statement.proposal}`);
+        }
+        return meet(verdict);
+      } catch (error) {
+        if (!(error instanceof Refused) || error.code !== 'not_final') {
+          throw error;
+        }
+      }
+      if (now() > end) {
+        throw new Undecided(`${proposal} got no verdict within ${withinS} s`);
+      }
+      await unlessAborted(sleep(PAUSE_S), signal);
+    }
+  }
+
+  /**
+   * Returns how long a node may wait for news. This must be less than the time that each node has to answer.
+   * @param {number} end
+   */
+  #newsS(end) {
+    return Math.floor(Math.max(0, Math.min(NEWS_S, this.timeoutS / (this._nodes.length + 1), end - now())));
+  }
+
+  /** @protected */
+  _founded() {
+    return foundedBy(this.#foundings, this.genesis);
+  }
+
+  /** @protected */
+  _knowsCommittee() {
+    return this.#foundings.length > 0 || super._knowsCommittee();
+  }
+
   /**
    * Asks people or agents to approve exactly this action, for a single use.
    *
@@ -174,9 +242,7 @@ export class Client extends BaseClient {
       throw new Refused({ status: 409, code: 'not_certified', detail: NO_COMMITTEE });
     }
     const end = now() + (withinS ?? JSON.parse(asked.document).voting_period_s + this.timeoutS);
-    // This must be less than the time that each node has to answer.
-    const newsS = Math.min(NEWS_S, this.timeoutS / (this._nodes.length + 1));
-    while (!await unlessAborted(this.#isGiven(asked, Math.floor(Math.max(0, Math.min(newsS, end - now())))), signal)) {
+    while (!await unlessAborted(this.#isGiven(asked, this.#newsS(end)), signal)) {
       if (now() > end) {
         throw new Pending(asked.id);
       }
@@ -223,7 +289,11 @@ export class Client extends BaseClient {
 
   /** A dishonest node could let an action run twice, so an honest node has to confirm the use. */
   #confirmations() {
-    return this._knowsCommittee() ? Math.floor((JSON.parse(this.genesis).committee.length - 1) / 3) + 1 : 1;
+    if (!this._knowsCommittee()) {
+      return 1;
+    }
+    const seats = newestSeats(this.#foundings) ?? JSON.parse(this.genesis).committee;
+    return Math.floor((seats.length - 1) / 3) + 1;
   }
 
   /** Returns how many more endpoints the client needs, so that an honest node confirms the use of an approval. */
@@ -346,7 +416,7 @@ export class Client extends BaseClient {
     const document = JSON.parse(asked.document);
     const { certificate, committee_changes, ballots } = await this.get(pathOf(asked.id, 'bundle'));
     const proof = canonical({ certificate, committee_changes, document: asked.document });
-    const { statement } = await verify(proof, this._trusted());
+    const { statement } = await verifyRound(proof, this._trusted(), [], await this._founded());
     const digest = await votingDigest(asked.document, await this.get(pathOf(asked.id, 'terms')));
     const approved = (await approvers(ballots, digest, this.genesis)).filter((id) => document.electorate.includes(id));
     const isThis = statement.outcome === 'approved' && statement.proposal === asked.id;

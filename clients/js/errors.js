@@ -118,3 +118,8 @@ export class Invalid extends AegisError {
 export class Inconclusive extends AegisError {
   get name() { return 'Inconclusive'; }
 }
+
+/** A proof is genuine, but it is not the verdict with the expected yes. */
+export class OtherDecision extends AegisError {
+  get name() { return 'OtherDecision'; }
+}

@@ -10,15 +10,17 @@
 /** @typedef {import('./panel.js').Turn} Turn */
 /** @typedef {import('./errors.js').Request} Request */
 /** @typedef {import('./verifying.js').Decision} Decision */
+/** @typedef {import('./verdicts.js').Expectation} Expectation */
+/** @typedef {import('./verdicts.js').Verdict} Verdict */
 
 export { Client } from './client.js';
 export { Drafts, SharedState } from './drafts.js';
 export {
-  AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided,
-  Unencrypted, Unserved,
+  AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, OtherDecision, Pending, Refused, Unanswered,
+  Undecided, Unencrypted, Unserved,
 } from './errors.js';
 export { follow } from './events.js';
 export { requiresApproval } from './guard.js';
 export { askPanel, giveTruth } from './panel.js';
 export { Key } from './signing.js';
-export { verify } from './verifying.js';
+export { verify } from './verdicts.js';

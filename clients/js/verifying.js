@@ -13,19 +13,20 @@ const PAYLOAD_TYPE = 'application/vnd.aegis.decision.v1+json';
 /**
  * A certified decision. `document` and `result` are present if they were in the decision file. `carried` is true if the
  * group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the electors. It is false
- * without the `document`, since only that shows it.
- * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members, carried: boolean }} Decision
+ * without the `document`, since only that shows it. Only a verdict is `final`.
+ * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members, carried: boolean,
+ *   final: false }} Decision
  */
 
 /**
- * @param {Omit<Decision, 'carried'>} parts
+ * @param {Omit<Decision, 'carried' | 'final'>} parts
  * @returns {Decision}
  */
 export function decisionOf(parts) {
   const { statement, document } = parts;
   const hasRule = document?.type === 'approval' && Boolean(document.metadata?.aegis?.rule);
   const isOfGroup = document !== undefined && !document.options && (!document.electorate || hasRule);
-  return { ...parts, carried: statement.outcome === 'approved' && isOfGroup };
+  return { ...parts, carried: statement.outcome === 'approved' && isOfGroup, final: false };
 }
 
 /**
@@ -33,17 +34,17 @@ export function decisionOf(parts) {
  * @typedef {{ since: number, seats: Members[] }} Committee
  */
 
+/** @typedef {Committee & { epoch: number }} Founded */
+
 /**
  * Verifies the text of a certificate or of a decision file.
- *
- * `genesis` is the text of the genesis document, from somebody you trust. `committeeChanges` are the certificates
- * that decided later committees; they are needed only if there are any and `proof` does not contain them.
  * @param {string} proof
  * @param {string} genesis
- * @param {string[]} [committeeChanges]
+ * @param {string[]} committeeChanges
+ * @param {Founded[]} founded
  * @returns {Promise<Decision>}
  */
-export async function verify(proof, genesis, committeeChanges = []) {
+export async function verifyRound(proof, genesis, committeeChanges, founded) {
   try {
     const members = JSON.parse(proof.replace(/^\ufeff/, ''));
     if ('ballots' in members) {
@@ -51,7 +52,7 @@ export async function verify(proof, genesis, committeeChanges = []) {
     }
     const file = 'certificate' in members ? members : { certificate: proof.replace(/[\r\n]+$/, '') };
     const changes = committeeChanges.length ? committeeChanges : file.committee_changes ?? [];
-    const committees = await walk(genesis, changes);
+    const committees = await walk(genesis, changes, founded);
     const { statement } = await certified(file.certificate, await sha256(genesis), committees);
     for (const [text, name] of [[file.document, 'proposal_digest'], [file.result, 'result']]) {
       if (text !== undefined && await sha256(text) !== statement[name]) {
@@ -69,15 +70,24 @@ export async function verify(proof, genesis, committeeChanges = []) {
 }
 
 /**
- * Returns all committees, beginning with that of the genesis document. Each was decided by the one before.
+ * Returns the committees of all epochs. Each was decided by the one before, or is among the `founded` ones.
  * @param {string} genesis
  * @param {string[]} committeeChanges
+ * @param {Founded[]} founded
  */
-export async function walk(genesis, committeeChanges) {
+export async function walk(genesis, committeeChanges, founded) {
   /** @type {Committee[]} */
-  const committees = [{ since: 1, seats: JSON.parse(genesis).committee }];
-  if (!committees[0]?.seats.length) {
-    throw new Inconclusive('the genesis document names no committee, so nothing is certified');
+  const committees = [];
+  /** @param {Committee} [committee] */
+  const begin = (committee) => {
+    if (committee) {
+      committees.push(committee);
+      begin(founded.find(({ epoch }) => epoch === committees.length));
+    }
+  };
+  begin({ since: 1, seats: JSON.parse(genesis).committee });
+  if (!committees.at(-1)?.seats.length) {
+    throw new Inconclusive('the genesis document names no committee, so nothing is certified without a founding');
   }
   const inOrder = [...committeeChanges].sort((a, b) => Number(agreed(a).epoch) - Number(agreed(b).epoch));
   for (const envelope of inOrder) {
@@ -87,10 +97,31 @@ export async function walk(genesis, committeeChanges) {
     if (epoch !== committees.length - 1 || following?.epoch !== String(committees.length)) {
       throw new Invalid(`closing ${statement.ordinal} does not decide the next committee`);
     }
-    committees.push({ since: Number(statement.ordinal) + 1, seats: following.seats });
+    begin({ since: Number(statement.ordinal) + 1, seats: following.seats });
   }
   return committees;
 }
+
+/**
+ * @param {Committee[]} committees
+ * @param {number} epoch
+ */
+export function committeeOf(committees, epoch) {
+  const committee = committees[epoch];
+  if (!committee?.seats.length) {
+    throw new Inconclusive(`the committee of epoch ${epoch} is not known; pass the certificates that decided it, or \`foundings\``);
+  }
+  return committee;
+}
+
+/**
+ * Returns the pre-authentication encoding of DSSE.
+ * @param {string} type
+ * @param {Uint8Array} payload
+ */
+export const signedBytes = (type, payload) => (
+  Uint8Array.from([...utf8(`DSSEv1 ${type.length} ${type} ${payload.length} `), ...payload])
+);
 
 /**
  * Reads a certificate without checking its signatures.
@@ -120,11 +151,7 @@ async function certified(envelope, cluster, committees) {
   if (statement.cluster !== cluster) {
     throw new Inconclusive(`it belongs to cluster ${statement.cluster}, but the genesis document to ${cluster}`);
   }
-  const committee = committees[epoch];
-  if (!committee) {
-    throw new Inconclusive(`the committee of epoch ${epoch} is not known; pass the certificates that decided it`);
-  }
-  const { since, seats } = committee;
+  const { since, seats } = committeeOf(committees, epoch);
   const kids = await Promise.all(seats.map((seat) => thumbprint(seat.public_key)));
   /** @type {number[]} */
   const signers = members.signatures.map((/** @type {Members} */ signature) => kids.indexOf(signature.keyid));
@@ -133,9 +160,7 @@ async function certified(envelope, cluster, committees) {
   if (signers.length !== quorum || !inOrder) {
     throw new Invalid(`it does not have exactly ${quorum} signatures by seats of epoch ${epoch}, in their order`);
   }
-  const payload = fromBase64(members.payload);
-  const head = utf8(`DSSEv1 ${PAYLOAD_TYPE.length} ${PAYLOAD_TYPE} ${payload.length} `);
-  const signed = Uint8Array.from([...head, ...payload]);
+  const signed = signedBytes(PAYLOAD_TYPE, fromBase64(members.payload));
   for (const [index, place] of signers.entries()) {
     await check(seats[place]?.public_key, fromBase64(members.signatures[index].sig), signed);
   }
@@ -153,18 +178,18 @@ async function certified(envelope, cluster, committees) {
 export const quorumOf = (seats) => Math.floor((seats.length + Math.floor((seats.length - 1) / 3)) / 2) + 1;
 
 /**
- * Returns whether a ballot is in the tree of the ballots that were counted (RFC 9162, section 2.1.3.2).
- * @param {string} ballot the exact text of its signature
- * @param {Members} counted the answer to `GET /votes/{id}/proof`
- * @param {string} root `ballots_root` of the verified statement
+ * Returns whether a text is a leaf of the tree with this root (RFC 9162, section 2.1.3.2).
+ * @param {string} leaf
+ * @param {Members} place the leaf's `index`, the tree's `size`, and the path as `proof`
+ * @param {string} root
  */
-export async function isCounted(ballot, { index, size, proof }, root) {
+export async function isInTree(leaf, { index, size, proof }, root) {
   /** @param {(number | string)[]} parts a byte, and hashes in hexadecimal digits */
   const hash = (...parts) => sha256(Uint8Array.from(parts.flatMap((part) => (
     typeof part === 'number' ? [part] : (part.match(/../g) ?? []).map((byte) => parseInt(byte, 16))
   ))));
   let [node, last] = [index, size - 1];
-  let found = await sha256(Uint8Array.from([0, ...utf8(ballot)]));
+  let found = await sha256(Uint8Array.from([0, ...utf8(leaf)]));
   for (const sibling of proof) {
     if (last === 0) {
       return false;
@@ -179,7 +204,7 @@ export async function isCounted(ballot, { index, size, proof }, root) {
     }
     [node, last] = [Math.floor(node / 2), Math.floor(last / 2)];
   }
-  return last === 0 && found === root;
+  return index >= 0 && index < size && last === 0 && found === root;
 }
 
 /**

@@ -7,7 +7,7 @@ use aegis_ledger::{Name, ProposalNo, SpaceId};
 use serde::{Deserialize, Serialize};
 
 use crate::path::{Raw, Target};
-use crate::results::Decision;
+use crate::results::{self, Decision};
 use crate::{comments, governance};
 
 pub const VERSION: &str = "1";
@@ -27,6 +27,7 @@ pub const VOTES: &str = "votes.jsonl";
 pub const ELECTORS: &str = "electors.jsonl";
 pub const EVIDENCE: &str = "evidence.jsonl";
 pub const RESULTS: &str = "results.json";
+pub const VERDICT: &str = "verdict.json";
 /// The ends of the names of a closing's proofs.
 pub const BUNDLE: &str = ".bundle.json";
 pub const CERTIFICATE: &str = ".certificate.json";
@@ -91,8 +92,9 @@ pub fn proof_name(listed: &Decision, end: &str) -> String {
 }
 
 /// Returns the files that a proposal has only sometimes, each with the request for its content.
-pub fn follow_ups(proposal: ProposalNo) -> [(String, Target<Raw>); 3] {
+pub fn follow_ups(proposal: ProposalNo) -> [(String, Target<Raw>); 4] {
     [
+        (VERDICT, results::VERDICT.of(proposal)),
         ("appeal.json", governance::APPEAL.of(proposal).unparsed()),
         ("report.json", governance::EFFECTIVENESS.of(proposal).unparsed()),
         ("comments.json", comments::THREAD.of(proposal).unparsed()),

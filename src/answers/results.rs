@@ -26,6 +26,7 @@ pub const OF_PROPOSAL: ApiPath<ProposalResults> = ApiPath::new("/proposals/{id}/
 pub const ROUNDS: ApiPath<RoundList> = ApiPath::new("/proposals/{id}/rounds");
 pub const CERTIFICATE: ApiPath<Raw> = ApiPath::new("/proposals/{id}/certificate");
 pub const BUNDLE: ApiPath<Raw> = ApiPath::new("/proposals/{id}/bundle");
+pub const VERDICT: ApiPath<Raw> = ApiPath::new("/proposals/{id}/verdict");
 pub const DECISIONS: ApiPath<DecisionList> = ApiPath::new("/decisions");
 
 /// The interim or final result of a proposal.
@@ -48,6 +49,14 @@ pub struct ProposalResults {
     #[serde(default)]
     #[schema(required = true)]
     pub pending: bool,
+    /// Whether the proposal has its verdict, so that nothing can change the outcome any more.
+    #[serde(default, rename = "final")]
+    #[schema(required = true)]
+    pub is_final: bool,
+    /// The time of the verdict. Before that, the end of the time for appeals and of the delay. Absent if neither is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub final_at: Option<Time>,
     pub results: ResultFigures,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rule: Option<VoteRule>,
@@ -171,6 +180,8 @@ impl ProposalResults {
             outcome: outcome.map(Into::into),
             carried: view.is_carried(document, certified_from),
             pending: view.is_pending(certified_from),
+            is_final: false,
+            final_at: None,
             rule: Some(frozen.into()),
             lacking_support: view.lacking_support.map(Into::into),
             target_overruled: view.is_target_overruled,

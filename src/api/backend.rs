@@ -81,6 +81,9 @@ pub trait Backend: Send + Sync + 'static {
     /// many.
     fn event_count(&self) -> watch::Receiver<u64>;
 
+    /// Changes when seats may have signed verdicts.
+    fn verdict_heads(&self) -> watch::Receiver<()>;
+
     /// The drafts, threads and shared objects of this node.
     fn drafting(&self) -> &Arc<Drafting>;
 

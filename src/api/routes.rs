@@ -42,7 +42,8 @@ mod sybil;
 pub(crate) mod tiers;
 pub(crate) mod tokens;
 mod turnout;
-pub(crate) mod votes;
+pub(crate) mod verdicts;
+mod votes;
 
 use std::sync::LazyLock;
 
@@ -105,6 +106,7 @@ routes! {
         rounds::list;
         certified::certificate.whole_state();
         certified::bundle;
+        verdicts::read.whole_state();
         governance::evidence;
         governance::electorate;
         governance::appeal;

@@ -1,13 +1,13 @@
-//! Waits for the certificate of a decision.
+//! Waits for the certificate or the verdict of a decision.
 //!
-//! A node delays its answer until the certificate exists (long polling).
+//! A node delays its answer until it exists (long polling).
 
 use std::fmt::Display;
 use std::time::Duration;
 
 use aegis_answers::Target;
-use aegis_answers::results::{CERTIFICATE, OF_PROPOSAL, ProposalResults};
-use aegis_ledger::Status;
+use aegis_answers::results::{CERTIFICATE, OF_PROPOSAL, ProposalResults, VERDICT};
+use aegis_ledger::{ProblemCode, Status};
 use tokio::time::Instant;
 
 use crate::error::ClientError;
@@ -26,6 +26,14 @@ pub async fn certificate(
 ) -> Result<NodeAnswer, ClientError> {
     long_poll(client, &CERTIFICATE.of(proposal), timeout, |answer| {
         answer.as_ref().err().and_then(ClientError::refusal) == Some(NOT_CERTIFIED)
+    })
+    .await
+}
+
+/// Waits for the verdict file of a proposal, for `timeout` at most. [`ProvenVerdict`](crate::ProvenVerdict) verifies it.
+pub async fn verdict(client: &Client, proposal: impl Display, timeout: Duration) -> Result<NodeAnswer, ClientError> {
+    long_poll(client, &VERDICT.of(proposal), timeout, |answer| {
+        answer.as_ref().err().and_then(ClientError::refusal) == Some(ProblemCode::NotFinal.as_str())
     })
     .await
 }

@@ -4,6 +4,7 @@
 mod backdated;
 mod signers;
 mod used_keys;
+mod verdicts;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -11,13 +12,13 @@ use std::sync::mpsc;
 
 use aegis_crypto::secret::KeySecret;
 use aegis_crypto::{Digest, PublicKey};
-use aegis_ledger::JointKeyId;
+use aegis_ledger::{ArchiveError, JointKeyId};
 use aegis_pbft::{Disk, Draft, Evidence, GuardStep, Safety, SafetyWrite};
 use aegis_storage::{CommitteeReadError, CommitteeRow, Store};
 use bytes::Bytes;
 use zeroize::Zeroizing;
 
-use crate::error::{DiskError, SaveEvidenceError};
+use crate::error::{DiskError, SaveEvidenceError, ValidatorError};
 
 pub(crate) use self::used_keys::KeyUse;
 
@@ -43,6 +44,8 @@ pub enum KeyPrefix {
     KnownCommittees = b'p',
     /// The founded committees that the seat knew when it first saw a key.
     KnownFoundings = b'f',
+    /// The newest heads of verdicts that the seat has signed.
+    VerdictHead = b'r',
     /// The records of a seat if the process runs several seats. The seat's public key follows the prefix.
     OneOfSeveralSeats = b't',
     /// The node's record of whether it trusts its tables.
@@ -53,6 +56,15 @@ pub enum KeyPrefix {
     Backdated = b'b',
     /// The node's record of the erased texts that it has removed from its files.
     Cleaning = b'w',
+}
+
+fn encode(record: &impl serde::Serialize) -> Bytes {
+    postcard::to_vec(record).expect("numbers and digests can be encoded").into()
+}
+
+fn decode<T: serde::de::DeserializeOwned>(record: &[u8], about: &str) -> Result<T, ValidatorError> {
+    let damaged = |error| ArchiveError { reason: format!("the seat's record about {about} is damaged: {error}") };
+    Ok(postcard::from_bytes(record).map_err(damaged)?)
 }
 
 /// Whether a store has the records of one seat or of several seats.

@@ -120,7 +120,7 @@ impl DistrustedNodes {
                 return Ok(false);
             }
         }
-        let record = postcard::to_allocvec(&fault).expect("a leader's fault is encodable");
+        let record = postcard::to_vec(&fault).expect("a leader's fault is encodable");
         self.disk.save_distrust(node.get(), Some(record))?;
         let mut nodes = self.nodes.write();
         nodes.insert(node, fault);

@@ -22,13 +22,15 @@ pub enum ValidatorError {
     DistrustedNodes(#[source] DiskError),
     #[error("the validator cannot save which entries were backdated")]
     Backdated(#[source] DiskError),
+    #[error("the validator cannot save which verdicts it has signed")]
+    Verdicts(#[source] DiskError),
     #[error("the validator cannot save evidence")]
     Evidence(#[source] DiskError),
     #[error("the validator cannot save a secret for a joint key")]
     KeySecret(#[source] DiskError),
     #[error("the validator cannot make a secret for a joint key")]
     Random(#[from] RandomError),
-    #[error("the seat's work for a secret vote failed")]
+    #[error("the seat's work for a secret vote or a verdict failed")]
     Work(#[from] JoinError),
 }
 

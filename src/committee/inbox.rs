@@ -148,6 +148,8 @@ pub struct Inbox {
     filled: Condvar,
     /// Notified when the seat may have new tasks for joint keys and secret votes.
     seat_tasks: Notify,
+    /// Notified when there may be new heads of verdicts to sign.
+    heads: Notify,
     created_at: Instant,
 }
 
@@ -155,7 +157,13 @@ impl Inbox {
     /// Creates an inbox that drops all messages until a validator starts with it.
     pub fn closed() -> Self {
         let state = Mutex::new(InboxState { stopping: true, ..InboxState::default() });
-        Self { state, filled: Condvar::default(), seat_tasks: Notify::new(), created_at: Instant::now() }
+        Self {
+            state,
+            filled: Condvar::default(),
+            seat_tasks: Notify::new(),
+            heads: Notify::new(),
+            created_at: Instant::now(),
+        }
     }
 
     /// Empties the inbox for a new validator.
@@ -203,6 +211,15 @@ impl Inbox {
     /// Completes when the seat may have new tasks, also if it was notified before the call.
     pub(crate) async fn new_seat_tasks(&self) {
         self.seat_tasks.notified().await;
+    }
+
+    pub fn notify_heads(&self) {
+        self.heads.notify_one();
+    }
+
+    /// Completes when there may be new heads of verdicts, also if that was so before the call.
+    pub(crate) async fn new_heads(&self) {
+        self.heads.notified().await;
     }
 
     /// Tells the validator that the ledger has these ballots on disk, or has rejected them for

@@ -49,6 +49,7 @@ mod service;
 mod status;
 mod sums;
 mod validator;
+mod verdicts;
 
 pub use aegis_pbft::PbftSettings;
 pub use backdating::CommitReport;

@@ -51,15 +51,12 @@ enum VersionedNotice<'a> {
 
 impl<'a> CommitteeNotice<'a> {
     pub(crate) fn encode(self) -> Bytes {
-        postcard::to_allocvec(&VersionedNotice::V1(self)).expect("notices have only encodable fields").into()
+        postcard::to_vec(&VersionedNotice::V1(self)).expect("notices have only encodable fields").into()
     }
 
     /// Decodes a notice. Returns `None` if the bytes are not a valid notice.
     pub(crate) fn decode(bytes: &'a [u8]) -> Option<Self> {
-        match postcard::take_from_bytes(bytes) {
-            Ok((VersionedNotice::V1(notice), [])) => Some(notice),
-            Ok(_) | Err(_) => None,
-        }
+        postcard::from_bytes_exact(bytes).ok().map(|VersionedNotice::V1(notice)| notice)
     }
 }
 

@@ -58,17 +58,14 @@ impl ObjectionReason {
 /// Builds the result that contests a closing, with these objections attached.
 pub(crate) fn contest(statement: Statement, reasons: &[ObjectionReason]) -> Result<Value, ValueTooLong> {
     let statement = statement.contested(digest_of(reasons)).to_canonical();
-    let attachment = postcard::to_allocvec(reasons).expect("objections have only encodable fields");
+    let attachment = postcard::to_vec(reasons).expect("objections have only encodable fields");
     Value::new(&statement, &attachment)
 }
 
 /// Returns the objections that are attached to a value. Returns `None` if the attachment is not a valid list of
 /// objections.
 pub(crate) fn attached(value: &Value) -> Option<Vec<ObjectionReason>> {
-    match postcard::take_from_bytes(value.attachment()) {
-        Ok((reasons, [])) => Some(reasons),
-        Ok(_) | Err(_) => None,
-    }
+    postcard::from_bytes_exact(value.attachment()).ok()
 }
 
 /// The digest with which a statement refers to these objections.
@@ -172,7 +169,7 @@ mod tests {
     #[test]
     fn attached_objections_are_decoded_and_other_bytes_rejected() {
         let objections = vec![reason(0), reason(1)];
-        let bytes = postcard::to_allocvec(&objections).unwrap();
+        let bytes = postcard::to_vec(&objections).unwrap();
         let value = |bytes: &[u8]| Value::new("{}", bytes).unwrap();
         assert_eq!(attached(&value(&bytes)), Some(objections));
         assert_eq!(attached(&value(&[])), None);

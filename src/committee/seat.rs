@@ -12,6 +12,7 @@ use aegis_pbft::PbftSettings;
 use aegis_peers::{ErrorChain, FrameStream, Peer};
 use aegis_storage::{CommitteeReadError, Store};
 use futures::StreamExt as _;
+use futures::future::{self, Either, try_join};
 use futures::stream::FuturesUnordered;
 use thiserror::Error;
 use tokio::runtime::Handle;
@@ -34,6 +35,7 @@ use crate::service;
 use crate::status::ValidatorStatus;
 use crate::sums::SealedSums;
 use crate::validator::{NodeContext, ValidatorLoop};
+use crate::verdicts::VerdictSigner;
 
 /// The configuration of a seat.
 pub struct SeatConfig {
@@ -75,7 +77,7 @@ pub enum ValidatorStartError {
     Arrangement { found: Arrangement, expected: Arrangement },
 }
 
-/// The results of the validator's thread and of the part for secret votes.
+/// The results of the validator's thread, and of the tasks for secret votes and verdicts.
 type SeatEnds = FuturesUnordered<oneshot::Receiver<Result<(), ValidatorError>>>;
 
 /// A running validator.
@@ -85,7 +87,7 @@ pub struct CommitteeSeat {
     observer: Arc<dyn ValidatorObserver>,
     status: watch::Receiver<Option<ValidatorStatus>>,
     ends: SeatEnds,
-    /// Stops the part for secret votes when it is dropped.
+    /// Stops these tasks when it is dropped.
     stop: oneshot::Sender<Infallible>,
     disk: SafetyDisk,
 }
@@ -110,7 +112,7 @@ impl CommitteeSeat {
         let runtime = Handle::current();
         let (published, status) = watch::channel(None);
         let (end, validator_ended) = oneshot::channel();
-        let (end_of_voting, voting_ended) = oneshot::channel();
+        let (end_of_tasks, tasks_ended) = oneshot::channel();
         let (stop, stopped) = oneshot::channel();
         let disk = match &config.network {
             Network::Nodes(_) => SafetyDisk::of_one(config.store.clone()),
@@ -133,6 +135,14 @@ impl CommitteeSeat {
         let recorder = Arc::clone(&config.recorder);
         let contributions = Arc::new(HeldContributions::default());
         let held = Arc::clone(&contributions);
+        let verdict_signer = Arc::new(VerdictSigner {
+            ledger: ledger.clone(),
+            key: config.key.clone(),
+            disk: disk.clone(),
+            signatures: config.signatures.clone(),
+            recorder: Arc::clone(&recorder),
+            inbox: Arc::clone(&inbox),
+        });
         let secret_voting = SecretVoting::new(ledger, secrets, recorder, Arc::clone(&inbox), held);
         let outbox = |method| {
             let observer = Arc::clone(&observer);
@@ -170,15 +180,20 @@ impl CommitteeSeat {
             })
             .map_err(ValidatorStartError::Thread)?;
         runtime.spawn(async move {
+            let work = Box::pin(try_join(secret_voting.run(notices), verdict_signer.run()));
+            let end = match future::select(work, stopped).await {
+                Either::Left((Err(error), _)) => Err(error),
+                Either::Right(_) => Ok(()),
+            };
             // Sending fails only if nobody waits for the end of the seat any more.
-            let _ = end_of_voting.send(secret_voting.run(notices, stopped).await);
+            let _ = end_of_tasks.send(end);
         });
         Ok(Self {
             key: config.key,
             inbox,
             observer,
             status,
-            ends: [validator_ended, voting_ended].into_iter().collect(),
+            ends: [validator_ended, tasks_ended].into_iter().collect(),
             stop,
             disk,
         })

@@ -18,7 +18,7 @@ use std::time::Instant;
 use aegis_ledger::{Command, Genesis, JointKeyId, LedgerTime, SeatTask, SigningMessage, query};
 use aegis_peers::ErrorChain;
 use aegis_storage::Store;
-use futures::future::{self, Either, join_all, try_join};
+use futures::future::{join_all, try_join};
 use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
@@ -113,19 +113,15 @@ impl SecretVoting {
         }
     }
 
-    /// Runs until `stopped` completes.
-    pub(crate) async fn run(mut self, notices: Outbox, stopped: impl Future) -> Result<(), ValidatorError> {
+    pub(crate) async fn run(mut self, notices: Outbox) -> Result<Infallible, ValidatorError> {
         let mut resubmitter = Resubmitter {
             ledger: self.ledger.clone(),
             held: Arc::clone(&self.held),
             recorder: Arc::clone(&self.recorder),
             notices,
         };
-        let work = Box::pin(try_join(self.work(), resubmitter.run()));
-        match future::select(work, Box::pin(stopped)).await {
-            Either::Left((Err(error), _)) => Err(error),
-            Either::Right(_) => Ok(()),
-        }
+        let Err(error) = try_join(self.work(), resubmitter.run()).await;
+        Err(error)
     }
 
     async fn work(&mut self) -> Result<Infallible, ValidatorError> {

@@ -231,7 +231,7 @@ mod tests {
         assert_eq!(serde_json::from_str::<Digest>(&json).unwrap(), digest);
         assert!(serde_json::from_str::<Digest>(&json.to_uppercase()).is_err());
         assert!(serde_json::from_str::<Digest>("[0]").is_err());
-        assert_eq!(postcard::to_stdvec(&digest).unwrap(), digest.as_bytes());
+        assert_eq!(postcard::to_vec(&digest).unwrap(), digest.as_bytes());
         assert_eq!(postcard::from_bytes::<Digest>(digest.as_bytes()).unwrap(), digest);
     }
 }

@@ -27,7 +27,7 @@ impl ObjectKey {
     }
 
     pub(crate) fn encode(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("a key has only strings and numbers")
+        postcard::to_vec(self).expect("a key has only strings and numbers")
     }
 
     pub(crate) fn digest(&self) -> Digest {

@@ -38,14 +38,11 @@ pub(crate) type BucketListing = BTreeMap<ObjectKey, (Digest, VersionVector)>;
 pub(crate) type FetchedDelta = Option<Vec<u8>>;
 
 pub(crate) fn encode(message: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(message).expect("the lengths of all lists are known")
+    postcard::to_vec(message).expect("the lengths of all lists are known")
 }
 
 pub(crate) fn decode<T: DeserializeOwned>(message: &[u8]) -> Result<T, DraftingError> {
-    match postcard::take_from_bytes(message) {
-        Ok((decoded, [])) => Ok(decoded),
-        _ => Err(DraftingError::Malformed),
-    }
+    postcard::from_bytes_exact(message).map_err(|_| DraftingError::Malformed)
 }
 
 /// Answers a message. Also returns the objects that must be on disk before the answer is sent.

@@ -72,14 +72,11 @@ impl Delta {
     }
 
     pub fn encode(&self) -> Vec<u8> {
-        postcard::to_stdvec(self).expect("a delta can be encoded")
+        postcard::to_vec(self).expect("a delta can be encoded")
     }
 
     pub fn decode(bytes: &[u8]) -> Result<Self, MergeError> {
-        match postcard::take_from_bytes(bytes) {
-            Ok((delta, [])) => Ok(delta),
-            _ => Err(MergeError::Invalid("its bytes cannot be decoded")),
-        }
+        postcard::from_bytes_exact(bytes).map_err(|_| MergeError::Invalid("its bytes cannot be decoded"))
     }
 }
 

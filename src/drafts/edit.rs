@@ -53,7 +53,7 @@ impl TextEdit {
 }
 
 pub(crate) fn encoded(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_stdvec(value).expect("an edit can be encoded")
+    postcard::to_vec(value).expect("an edit can be encoded")
 }
 
 fn replacement(base: &TextAtVersion<'_>, old: &str, new: &str) -> Result<Vec<Splice>, DraftRefusal> {

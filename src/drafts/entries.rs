@@ -209,8 +209,7 @@ impl MapEntry {
     }
 
     pub(crate) fn encoded_bytes(&self) -> usize {
-        let size = postcard::ser_flavors::Size::default();
-        postcard::serialize_with_flavor(self, size).expect("an entry can be encoded")
+        postcard::serialized_size(self).expect("an entry can be encoded")
     }
 
     /// Checks the limits that hold for every single entry, whichever node has written it.

@@ -172,8 +172,8 @@ impl<'a> Shared<'a> {
         check_request(request)?;
         // A client that repeats a request can have read a new time for it.
         let content = match &change {
-            SharedChange::SetAt(value, _) => postcard::to_stdvec(&SharedChange::Set(value.clone())),
-            change => postcard::to_stdvec(change),
+            SharedChange::SetAt(value, _) => postcard::to_vec(&SharedChange::Set(value.clone())),
+            change => postcard::to_vec(change),
         };
         let content = content.expect("a change can be encoded");
         let digest = short_digest(request_hasher("shared", &actor.agent, request).bytes(&content));

@@ -11,7 +11,7 @@
 //!
 //! If the genesis document names a committee, the committee certifies a [`Statement`] about each closing, which is
 //! computed from the tables alone. Certificates are recorded through the log, and every replica verifies them. A
-//! decision takes effect only after its certificate is recorded.
+//! decision takes effect only after its certificate is recorded. When nothing can change it any more, it gets a [`Verdict`].
 //!
 //! A [`Refusal`] is a regular, deterministic result of a command. An [`ArchiveError`] is a disk failure, and stops the
 //! node.
@@ -47,6 +47,7 @@ mod results;
 mod rules;
 mod tables;
 mod types;
+mod verdicts;
 
 // These modules hold the rules of optional features.
 pub mod analysis;
@@ -120,6 +121,7 @@ pub use memory::state::erasures::{
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
+pub use memory::state::verdicts::AwaitedVerdict;
 pub use memory::support::SupportFigures;
 pub use memory::tally::{FLAGGED_SHARE_VOTERS_MIN, OutstandingVotes, TallyRules};
 pub use people::agents::{RETIRED_KEYS_BY_AGENT_MAX, RETIRED_KEYS_MAX, Registration, WEIGHT_MAX};
@@ -204,6 +206,7 @@ pub use tables::statement::{
 };
 pub use tables::table::Table;
 pub use tables::terms::{OptionTerms, Terms};
+pub use tables::verdict::{Asked, Verdict, VerdictAnswer, VerdictError, VerdictRecord};
 pub use texts::orders::ERASURE_DELAY_S;
 pub use tiers::demands::Demand;
 pub use tiers::{TiersRecord, WindowRecord};
@@ -236,3 +239,6 @@ pub use types::tally_version::{
     SafeguardEdition, is_secret_tally_version, opening_tally_version,
 };
 pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, Tier};
+pub use verdicts::file::{ProofSignature, VerdictFile, VerdictProof};
+pub use verdicts::heads::{HeadSignature, SignedHead, UnsignedHead, VerdictHead};
+pub use verdicts::tree::{VerdictLog, VerdictSubtrees};

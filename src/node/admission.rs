@@ -136,6 +136,7 @@ impl EntrySource {
             | Command::JointKey(_)
             | Command::Decrypt { .. }
             | Command::Sign(_)
+            | Command::SignVerdicts(_)
             | Command::PostQuantum(
                 PostQuantumStep::Announce(_) | PostQuantumStep::SignList(_) | PostQuantumStep::Prove(..),
             ) => entry.principal == Principal::System,

@@ -45,6 +45,8 @@ pub(super) struct LedgerProgress {
     pub(super) next_erasure: watch::Receiver<Option<LedgerTime>>,
     /// Changes when a reputation or an agent has changed.
     pub(super) reputations: watch::Receiver<()>,
+    /// Changes when a head of verdicts has changed.
+    pub(super) heads: watch::Receiver<()>,
     pub(super) agent_changes: Arc<AgentChanges>,
 }
 
@@ -69,6 +71,9 @@ pub(super) struct LedgerMachine {
     /// Whether the batch changes a reputation or an agent.
     has_new_reputations: bool,
     reputations: watch::Sender<()>,
+    /// Whether the batch changes a head of verdicts that the seats are signing.
+    has_new_heads: bool,
+    heads: watch::Sender<()>,
     events: watch::Sender<u64>,
     level: watch::Sender<Level>,
     due: watch::Sender<Option<LedgerTime>>,
@@ -96,6 +101,7 @@ impl LedgerMachine {
         let (erased, erased_receiver) = watch::channel(LogIndex(0));
         let (next_erasure, next_erasure_receiver) = watch::channel(None);
         let (reputations, reputations_receiver) = watch::channel(());
+        let (heads, heads_receiver) = watch::channel(());
         let agent_changes = Arc::default();
         let machine = Self {
             genesis,
@@ -111,6 +117,8 @@ impl LedgerMachine {
             has_seat_tasks: false,
             has_new_reputations: false,
             reputations,
+            has_new_heads: false,
+            heads,
             events,
             level,
             due,
@@ -129,6 +137,7 @@ impl LedgerMachine {
                 erased: erased_receiver,
                 next_erasure: next_erasure_receiver,
                 reputations: reputations_receiver,
+                heads: heads_receiver,
                 agent_changes,
             },
         )
@@ -260,6 +269,8 @@ impl Machine for LedgerMachine {
         let mut tables = applied.changes.iter().map(|change| change.table);
         self.has_new_reputations |= tables.any(|it| matches!(it, Table::Conduct | Table::Agents));
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
+        let changes_heads = applied.changes.iter().any(|change| change.table == Table::UnsignedHeads);
+        self.has_new_heads |= changes_heads;
         self.agent_changes.record(index, &applied.changes);
         let answer = applied.answer.encode().into();
         self.pending.extend(applied.events);
@@ -267,7 +278,8 @@ impl Machine for LedgerMachine {
             changes: applied.changes,
             answer,
             // The committee can certify a closing only once the nodes have it, and their clients wait for its certificate.
-            urgent: ledger.core().closings != closings || ledger.core().certified != certified,
+            // The same is true of verdicts.
+            urgent: ledger.core().closings != closings || ledger.core().certified != certified || changes_heads,
             // Tables that an older level has left are compared once when the level rises.
             compares: ledger.core().level.compares_tables() && (asks_to_compare || !level.compares_tables()),
         };
@@ -334,6 +346,10 @@ impl Machine for LedgerMachine {
         }
         if std::mem::take(&mut self.has_seat_tasks) {
             self.validators.notify_seat_tasks();
+        }
+        if std::mem::take(&mut self.has_new_heads) {
+            self.validators.notify_heads();
+            self.heads.send_replace(());
         }
         if count > 0 {
             if let Some(ledger) = &self.ledger {

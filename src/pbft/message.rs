@@ -113,7 +113,7 @@ pub enum MessageDecodeError {
 
 /// Encodes an item in the latest version of the format.
 pub(crate) fn encode<T: Serialize>(item: &T) -> Vec<u8> {
-    postcard::to_allocvec(&VersionedMessage::V1(item)).expect("messages have only encodable fields")
+    postcard::to_vec(&VersionedMessage::V1(item)).expect("messages have only encodable fields")
 }
 
 /// Decodes an item in any version of the format. Trailing bytes are an error.
@@ -122,7 +122,7 @@ pub(crate) fn decode<'a, T: Deserialize<'a>>(bytes: &'a [u8], what: &'static str
     match postcard::take_from_bytes::<VersionedMessage<T>>(bytes) {
         Ok((VersionedMessage::V1(item), [])) => Ok(item),
         Ok((_, rest)) => Err(format(format!("{} bytes too many", rest.len()))),
-        Err(error) => Err(format(error.to_string())),
+        Err(error) => Err(format(format!("{error:?}"))),
     }
 }
 

@@ -177,13 +177,13 @@ impl Seat {
 
 /// Builds a proof without checking it, by decoding it like a proof from the network.
 pub(crate) fn proof(pre_prepare: Arc<PrePrepare>, prepares: &[(SeatNo, Signature)]) -> Arc<PreparedProof> {
-    let bytes = postcard::to_allocvec(&(pre_prepare, prepares)).unwrap();
+    let bytes = postcard::to_vec(&(pre_prepare, prepares)).unwrap();
     Arc::new(postcard::from_bytes(&bytes).unwrap())
 }
 
 /// Builds a stable checkpoint without checking it.
 pub(crate) fn stable_of(head: Head, signatures: &[(SeatNo, Signature)]) -> StableCheckpoint {
-    let bytes = postcard::to_allocvec(&(head, signatures)).unwrap();
+    let bytes = postcard::to_vec(&(head, signatures)).unwrap();
     postcard::from_bytes(&bytes).unwrap()
 }
 

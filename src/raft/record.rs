@@ -11,6 +11,7 @@
 //! other nodes and to the machine, without another copy.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 
 use bytes::{BufMut, Bytes, BytesMut};
 use serde::{Deserialize, Serialize};
@@ -25,6 +26,8 @@ const MEMBERSHIP_V1: u8 = 2;
 /// The bytes before a command's payload: the kind and the stamp.
 pub(crate) const COMMAND_HEADER_BYTES: usize = 9;
 
+pub(crate) type DecodeError = postcard::DeserializerError<postcard::UnexpectedEnd, Infallible>;
+
 /// Why the bytes of a log entry are invalid.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum EntryRecordError {
@@ -37,7 +40,7 @@ pub(crate) enum EntryRecordError {
     #[error("a record of kind {kind} has {count} bytes too many")]
     Trailing { kind: u8, count: usize },
     #[error("cannot decode the membership")]
-    Membership(#[source] postcard::Error),
+    Membership(#[source] DecodeError),
     #[error("the membership is invalid: {0}")]
     Invalid(String),
 }
@@ -99,7 +102,7 @@ pub(crate) fn encode_membership(membership: &RaftMembership) -> Vec<u8> {
         configs: membership.get_joint_config().clone(),
         nodes: membership.nodes().map(|(id, node)| (*id, node.clone())).collect(),
     };
-    postcard::to_stdvec(&wire).expect("a membership is maps and strings, which always encode")
+    postcard::to_vec(&wire).expect("a membership is maps and strings, which always encode")
 }
 
 /// Decodes the result of [`encode_membership`].

@@ -20,6 +20,8 @@ pub enum FormError {
     Json(#[source] JsonError),
     #[error("it is a bundle")]
     Bundle,
+    #[error("it is a verdict")]
+    Verdict,
     #[error("the decision file has version {found}, but this program knows only version {VERSION:?}")]
     Version { found: String },
     #[error("the decision file is incomplete or malformed")]
@@ -87,6 +89,9 @@ impl CertificateFile {
         let members: BTreeMap<String, &RawValue> = from_slice_strict(bytes, LIMITS).map_err(FormError::Json)?;
         if members.contains_key("ballots") {
             return Err(FormError::Bundle);
+        }
+        if members.contains_key("verdict") {
+            return Err(FormError::Verdict);
         }
         if !members.contains_key("certificate") {
             return Ok(Self::Certificate(without_line_end(bytes).to_vec()));

@@ -1,4 +1,4 @@
-//! Verifies decisions offline: certificates, decision files, bundles and checkpoints.
+//! Verifies decisions offline: verdicts, certificates, decision files, bundles and checkpoints.
 //!
 //! A certificate proves that a quorum of the committee counted the ballots and got this result. A decision file adds
 //! the texts whose digests are certified, which makes it readable. A bundle also contains the ballots, so they can be
@@ -6,6 +6,7 @@
 //!
 //! | to verify | use |
 //! | --- | --- |
+//! | that a group has said yes, for good | [`ProvenVerdict`], with an [`Expectation`] |
 //! | a certificate or a decision file | [`CertificateFile`], with the committees in [`Epochs`] |
 //! | a bundle | [`BundleFile`], which becomes a [`ProvenBundle`] |
 //! | the minutes of a meeting | [`ProvenMinutes`] |
@@ -30,6 +31,7 @@ mod committee_chain;
 mod cosigned;
 mod decision_file;
 mod epochs;
+mod expectation;
 mod fault;
 mod findings;
 mod fork;
@@ -43,6 +45,7 @@ mod recount;
 #[cfg(test)]
 mod tests;
 mod tlog_proof;
+mod verdict;
 
 pub use audit_log::{AuditExportError, AuditVerifier, VerifiedAuditLog, audit_entry, read_audit_export};
 pub use bundle::BundleError;
@@ -53,6 +56,7 @@ pub use committee_chain::{CommitteeChain, newest_changes};
 pub use cosigned::{CosignedCheckpoint, verify_cosigned};
 pub use decision_file::{CertificateFile, DecisionFile, FormError};
 pub use epochs::{Decision, EpochCommittee, EpochError, Epochs};
+pub use expectation::{Expectation, OtherDecision, group_of};
 pub use fault::{AnchorFault, AuthorFault, BodyFault, CheckFault, RuleFault};
 pub use findings::FindingFault;
 pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, SignedHistory};
@@ -69,3 +73,4 @@ pub use recount::last_ballot::{last_ballot, last_ballots};
 pub use recount::rule::DemandedRule;
 pub use recount::{BundleFile, ProvenBundle};
 pub use tlog_proof::TlogProof;
+pub use verdict::{ProvenVerdict, VerdictFault, VerdictTrust};

@@ -1,12 +1,9 @@
 // Reads the status of a cluster behind a proxy or with slow nodes. `network.py` does the same in Python.
 //
-//     node network.mjs ENDPOINTS TIMEOUT-IN-SECONDS
+//     NODE_USE_ENV_PROXY=1 node network.mjs ENDPOINTS TIMEOUT-IN-SECONDS
 
-import { EnvHttpProxyAgent, setGlobalDispatcher } from 'undici';
 import { AegisError, Client } from '../../clients/js/index.js';
 
-// Node 20 uses a proxy only in this way.
-setGlobalDispatcher(new EnvHttpProxyAgent());
 const [endpoints, timeout] = process.argv.slice(2);
 const began = performance.now();
 try {

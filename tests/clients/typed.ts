@@ -1,6 +1,6 @@
 // A program in TypeScript that uses the package from the repository. Its types are checked, and it never runs.
 
-import { Client, Key, Refused, type Asked, type Decision, type Proposal, type Receipt } from 'aegis-ledger';
+import { Client, Key, Refused, type Asked, type Decision, type Proposal, type Receipt, type Verdict } from 'aegis-ledger';
 
 export async function decide(agent: Client, id: string): Promise<Decision> {
   const proposal: Proposal = await agent.read(id);
@@ -14,6 +14,10 @@ export async function decide(agent: Client, id: string): Promise<Decision> {
     }
   }
   return agent.wait(id, 60);
+}
+
+export async function act(agent: Client, id: string): Promise<Verdict> {
+  return agent.verdict(id, 60, { content: { deploy: '4f2a' }, space: 'ops' });
 }
 
 export async function deploy(endpoints: readonly string[]): Promise<string[]> {

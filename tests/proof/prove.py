@@ -1,4 +1,4 @@
-"""Proves the theorems of `views.py` and `epochs.py` by induction, and shows that each rule is needed and can be met.
+"""Proves the theorems of `views.py` and `epochs.py`, and shows that each rule is needed and can be met.
 
 The invariants must hold at the start, be kept by each action, and imply the theorems. Z3 looks for a
 counterexample to each of these obligations, among any number of seats, quorums, views, values, closings and
@@ -172,7 +172,10 @@ def prove(kind: type[Model]) -> None:
 def meet_assumptions(kind: type[Model]) -> None:
     """Contradictory assumptions would prove anything, and so would an action that can never be taken."""
     logic = Symbols(SMALL)
-    now = state(kind, logic, logic.relation)
+    meet_in(logic, state(kind, logic, logic.relation))
+
+
+def meet_in(logic: Symbols, now: Views | Epochs) -> None:
     known = [logic.order(), logic.always(now.assumption), *map(logic.always, now.invariants())]
     are_honest = logic.every(Quorum, lambda it: logic.some(Seat, lambda seat: logic.is_honest_member(seat, it)))
     cases: list[Callable[..., Any]] = [*now.actions(), now.has_two_certificates]
@@ -181,7 +184,7 @@ def meet_assumptions(kind: type[Model]) -> None:
         claim = case(*terms)
         claims = list(claim.rules.values()) if isinstance(claim, Step) else [claim]
         if solve([*known, are_honest, *bounds, *claims]) != z3.sat:
-            sys.exit(f"{kind.__name__}: no state that meets the assumptions was found for {case.__name__}")
+            sys.exit(f"{type(now).__name__}: no state that meets the assumptions was found for {case.__name__}")
     print(f"  the assumptions allow each of the {len(now.actions())} actions, and two certificates", flush=True)
 
 

@@ -1,38 +1,122 @@
-export const NEWS_S: 10;
-export const PAUSE_S: 0.5;
-export const NO_COMMITTEE: string;
-export function now(): number;
-export function sleep(seconds: number): Promise<any>;
-export function unlessAborted<T>(step: Promise<T>, signal?: AbortSignal): Promise<T>;
+export declare const NEWS_S = 10;
+export declare const PAUSE_S = 0.5;
+export declare const NO_COMMITTEE: string;
+export type Members = Record<string, any>;
+export type Request = import('./errors.js').Request;
+export type Key = import('./signing.js').Key;
+export type Decision = import('./verifying.js').Decision;
+export type Answer = string | (string | string[])[] | Record<string, number>;
+export type Proposal = {
+    id: string;
+    document: Members;
+    terms: Members;
+    ballot: Members;
+    salts?: boolean;
+    reasonChars?: {
+        min: number;
+        min_if_sure: number;
+    };
+};
+export type Receipt = {
+    id: string;
+    code: string;
+    note: string;
+};
+export type Asked = {
+    id: string;
+    document: string;
+};
+export type Counting = {
+    seats?: number;
+    choose?: number;
+    complete?: boolean;
+    tie?: 'by_id' | 'undecided';
+    threshold?: string | number;
+    /**
+     * the share of a vote against that each missing vote counts as, like `'1/10'`
+     */
+    absent?: string | number;
+    /**
+     * approves the proposal as soon as it has been passing for so many seconds
+     */
+    holdS?: number;
+};
+/** @typedef {Record<string, any>} Members */
+/** @typedef {import('./errors.js').Request} Request */
+/** @typedef {import('./signing.js').Key} Key */
+/** @typedef {import('./verifying.js').Decision} Decision */
+/** @typedef {string | (string | string[])[] | Record<string, number>} Answer */
+/**
+ * A proposal or an approval that was read. A vote applies to exactly this text and these terms.
+ * @typedef {{ id: string, document: Members, terms: Members, ballot: Members, salts?: boolean,
+ *   reasonChars?: { min: number, min_if_sure: number } }} Proposal
+ */
+/**
+ * The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote.
+ * @typedef {{ id: string, code: string, note: string }} Receipt
+ */
+/**
+ * A request for approval, with the exact text that is to be approved.
+ * @typedef {{ id: string, document: string }} Asked
+ */
+/**
+ * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
+ * a budget. A tie decides nothing, unless `tie` is `by_id`. `threshold`, like `'4/5'`, raises the share that `for`
+ * must reach.
+ * @typedef {object} Counting
+ * @property {number} [seats]
+ * @property {number} [choose]
+ * @property {boolean} [complete]
+ * @property {'by_id' | 'undecided'} [tie]
+ * @property {string | number} [threshold]
+ * @property {string | number} [absent] the share of a vote against that each missing vote counts as, like `'1/10'`
+ * @property {number} [holdS] approves the proposal as soon as it has been passing for so many seconds
+ */
+export declare const now: () => number;
+/** @param {number} seconds */
+export declare const sleep: (seconds: number) => Promise<any>;
+/**
+ * Rejects as soon as the signal is aborted. Only for steps that change nothing.
+ * @template T
+ * @param {Promise<T>} step
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<T>}
+ */
+export declare const unlessAborted: <T>(step: Promise<T>, signal?: AbortSignal) => Promise<T>;
+export type Options = {
+    genesis?: string;
+    token?: string;
+    timeoutS?: number;
+    acceptUncertified?: boolean;
+    plainHttp?: string | readonly string[];
+    fetch?: (url: string, options: RequestInit) => Promise<Response>;
+};
+/**
+ * @typedef {{
+ *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean, plainHttp?: string | readonly string[],
+ *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
+ * }} Options
+ */
 /** The part of `Client` that pages need. */
-export class BaseClient {
-    /**
-     * @param {string | readonly string[]} endpoints
-     * @param {string} [agent]
-     * @param {Key} [key]
-     * @param {{
-     *   genesis?: string, token?: string, timeoutS?: number, acceptUncertified?: boolean, plainHttp?: string | readonly string[],
-     *   fetch?: (url: string, options: RequestInit) => Promise<Response>,
-     * }} [options]
-     */
-    constructor(endpoints: string | readonly string[], agent?: string, key?: Key, options?: {
-        genesis?: string;
-        token?: string;
-        timeoutS?: number;
-        acceptUncertified?: boolean;
-        plainHttp?: string | readonly string[];
-        fetch?: (url: string, options: RequestInit) => Promise<Response>;
-    });
-    /**
-     * @type {string[]}
-     * @protected
-     */
-    protected _nodes: string[];
+export declare class BaseClient {
+    #private;
     agent: string;
     key: import("./signing.js").Key | undefined;
     genesis: string;
     timeoutS: number;
     acceptUncertified: boolean;
+    /**
+     * @type {string[]}
+     * @protected
+     */
+    protected _nodes: string[];
+    /**
+     * @param {string | readonly string[]} endpoints
+     * @param {string} [agent]
+     * @param {Key} [key]
+     * @param {Options} [options]
+     */
+    constructor(endpoints: string | readonly string[], agent?: string, key?: Key, options?: Options);
     /**
      * Reads a path of the API, for example `/status`. `/openapi.json` lists all paths.
      * @param {string} path
@@ -82,45 +166,14 @@ export class BaseClient {
      * @returns {Promise<boolean>}
      */
     isCounted(vote: string, { statement }: Decision): Promise<boolean>;
-    /**
-     * Votes on a proposal, and returns the vote's id. If the policy allows it, you can vote again, and the last vote
-     * counts.
-     *
-     * An answer is `for`, `against`, `abstain` or an option; or an array of options, which are approved or ranked
-     * depending on the method (options with the same rank are in an array of their own); or the credits for each
-     * option. With the method `confidence_weighted`, a vote can cost reputation if its `reason` is shorter than the
-     * proposal's `reasonChars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
-     * In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
-     * @overload
-     * @param {Proposal} proposal
-     * @param {Answer} answer
-     * @param {{ reason?: string, confidence?: number, secret?: false }} [options]
-     * @returns {Promise<string>}
-     */
     vote(proposal: Proposal, answer: Answer, options?: {
         reason?: string;
         confidence?: number;
         secret?: false;
-    } | undefined): Promise<string>;
-    /**
-     * Votes in a secret vote, and returns a receipt. The answer is sent encrypted or not at all, even if a dishonest node
-     * shows the vote as an open one.
-     * @overload
-     * @param {Proposal} proposal
-     * @param {Answer} answer
-     * @param {{ secret: true }} options
-     * @returns {Promise<Receipt>}
-     */
+    }): Promise<string>;
     vote(proposal: Proposal, answer: Answer, options: {
         secret: true;
     }): Promise<Receipt>;
-    /**
-     * @overload
-     * @param {Proposal} proposal
-     * @param {Answer} answer
-     * @param {{ secret: boolean }} options
-     * @returns {Promise<string | Receipt>}
-     */
     vote(proposal: Proposal, answer: Answer, options: {
         secret: boolean;
     }): Promise<string | Receipt>;
@@ -238,6 +291,12 @@ export class BaseClient {
     /** @protected */
     protected _trusted(): string;
     /**
+     * Returns the committees that administrators have appointed. Pages accept none.
+     * @returns {Promise<import('./verifying.js').Founded[]>}
+     * @protected
+     */
+    protected _founded(): Promise<import('./verifying.js').Founded[]>;
+    /**
      * If the genesis document names a committee, no node can deny it.
      * @protected
      */
@@ -251,60 +310,9 @@ export class BaseClient {
      * @protected
      */
     protected _read(path: string): Promise<string>;
-    #private;
 }
-export function pathOf(proposal: string, part: string): string;
-export type Members = Record<string, any>;
-export type Request = import("./errors.js").Request;
-export type Key = import("./signing.js").Key;
-export type Decision = import("./verifying.js").Decision;
-export type Answer = string | (string | string[])[] | Record<string, number>;
 /**
- * A proposal or an approval that was read. A vote applies to exactly this text and these terms.
+ * @param {string} proposal
+ * @param {string} part
  */
-export type Proposal = {
-    id: string;
-    document: Members;
-    terms: Members;
-    ballot: Members;
-    salts?: boolean;
-    reasonChars?: {
-        min: number;
-        min_if_sure: number;
-    };
-};
-/**
- * The id of a secret vote, and the code of its encrypted ballot, which the API lists with the vote.
- */
-export type Receipt = {
-    id: string;
-    code: string;
-    note: string;
-};
-/**
- * A request for approval, with the exact text that is to be approved.
- */
-export type Asked = {
-    id: string;
-    document: string;
-};
-/**
- * `seats` options are elected, and a ballot can approve at most `choose`. `complete` spends what equal shares leave of
- * a budget. A tie decides nothing, unless `tie` is `by_id`. `threshold`, like `'4/5'`, raises the share that `for`
- * must reach.
- */
-export type Counting = {
-    seats?: number | undefined;
-    choose?: number | undefined;
-    complete?: boolean | undefined;
-    tie?: "by_id" | "undecided" | undefined;
-    threshold?: string | number | undefined;
-    /**
-     * the share of a vote against that each missing vote counts as, like `'1/10'`
-     */
-    absent?: string | number | undefined;
-    /**
-     * approves the proposal as soon as it has been passing for so many seconds
-     */
-    holdS?: number | undefined;
-};
+export declare const pathOf: (proposal: string, part: string) => string;

@@ -1,3 +1,10 @@
+import { BaseClient } from './base.js';
+export type Asked = import('./base.js').Asked;
+export type Members = import('./base.js').Members;
+export type Proposal = import('./base.js').Proposal;
+export type Approvers = string[] & {
+    isProved: boolean;
+};
 /** @typedef {import('./base.js').Asked} Asked */
 /** @typedef {import('./base.js').Members} Members */
 /** @typedef {import('./base.js').Proposal} Proposal */
@@ -12,9 +19,35 @@
  * the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents signatures
  * for another cluster. `timeoutS` is the time in which one of the nodes must answer; with 0 each node is asked once.
  * With `acceptUncertified`, the nodes of a cluster without a committee are believed. `fetch` replaces the function that
- * sends requests.
+ * sends requests. `foundings` are the texts of the files with which administrators have appointed committees, from the
+ * same source as `genesis`.
  */
-export class Client extends BaseClient {
+export declare class Client extends BaseClient {
+    #private;
+    /**
+     * @param {string | readonly string[]} endpoints
+     * @param {string} [agent]
+     * @param {import('./signing.js').Key} [key]
+     * @param {import('./base.js').Options & { foundings?: readonly string[] }} [options]
+     */
+    constructor(endpoints: string | readonly string[], agent?: string, key?: import('./signing.js').Key, options?: import('./base.js').Options & {
+        foundings?: readonly string[];
+    });
+    /**
+     * Waits until a proposal has ended for good, and verifies its verdict. With `content`, it returns only for the
+     * expected yes.
+     * @param {string} proposal
+     * @param {number} withinS
+     * @param {import('./verdicts.js').Expectation & { signal?: AbortSignal }} [options]
+     * @returns {Promise<import('./verdicts.js').Verdict>}
+     */
+    verdict(proposal: string, withinS: number, { signal, ...expected }?: import('./verdicts.js').Expectation & {
+        signal?: AbortSignal;
+    }): Promise<import('./verdicts.js').Verdict>;
+    /** @protected */
+    protected _founded(): Promise<import("./verifying.js").Founded[]>;
+    /** @protected */
+    protected _knowsCommittee(): boolean;
     /**
      * Asks people or agents to approve exactly this action, for a single use.
      *
@@ -131,15 +164,4 @@ export class Client extends BaseClient {
     awaitSignature(proposal: string, withinS: number, { signer }?: {
         signer?: string;
     }): Promise<string>;
-    #private;
 }
-export type Asked = import("./base.js").Asked;
-export type Members = import("./base.js").Members;
-export type Proposal = import("./base.js").Proposal;
-/**
- * The agents who have approved. If `isProved` is false, that is only the word of a node.
- */
-export type Approvers = string[] & {
-    isProved: boolean;
-};
-import { BaseClient } from './base.js';

@@ -1,3 +1,4 @@
+export type Key = import('./signing.js').Key;
 /** @typedef {import('./signing.js').Key} Key */
 /**
  * Signs a read pass or a draft pass.
@@ -5,7 +6,7 @@
  * @param {string} typ
  * @param {{ aud: string, sub: string | undefined, origin: string }} claims
  */
-export function signPass(key: Key, typ: string, claims: {
+export declare function signPass(key: Key, typ: string, claims: {
     aud: string;
     sub: string | undefined;
     origin: string;
@@ -15,9 +16,16 @@ export function signPass(key: Key, typ: string, claims: {
  * @param {string} url
  * @param {string | readonly string[]} [plainHttp] the hosts that may get it over plain HTTP; by default `AEGIS_PLAIN_HTTP`
  */
-export function checkCredentialTo(url: string, plainHttp?: string | readonly string[]): void;
+export declare function checkCredentialTo(url: string, plainHttp?: string | readonly string[]): void;
+export type CredentialOptions = {
+    token?: string;
+    agent?: string;
+    key?: Key;
+    plainHttp?: string | readonly string[];
+};
 /** @typedef {{ token?: string, agent?: string, key?: Key, plainHttp?: string | readonly string[] }} CredentialOptions */
-export class Credential {
+export declare class Credential {
+    #private;
     /**
      * @param {readonly string[]} nodes
      * @param {CredentialOptions} options
@@ -29,12 +37,4 @@ export class Credential {
      * @param {() => Promise<string>} clusterId
      */
     renew(clusterId: () => Promise<string>): Promise<boolean>;
-    #private;
 }
-export type Key = import("./signing.js").Key;
-export type CredentialOptions = {
-    token?: string;
-    agent?: string;
-    key?: Key;
-    plainHttp?: string | readonly string[];
-};

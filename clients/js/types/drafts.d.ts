@@ -1,18 +1,19 @@
+import { BaseClient } from './base.js';
+export type Members = Record<string, any>;
+export type Request = import('./errors.js').Request;
+export type Field = 'title' | 'text' | 'options';
+export type SharedType = 'g_counter' | 'pn_counter' | 'or_set' | 'lww_register';
+export type ClientArguments = ConstructorParameters<typeof BaseClient>;
+export type Fetch = (url: string, request: RequestInit) => Promise<Response>;
 /**
  * Writes proposals together with others, and comments on proposals. It takes the arguments of `Client`.
  *
  * A `draft` is what `create` or `read` has returned. `/openapi.json` describes it as `Draft`.
  */
-export class Drafts {
+export declare class Drafts {
+    #private;
     /** @param {ClientArguments} given */
-    constructor(endpoints: string | readonly string[], agent?: string | undefined, key?: import("./signing.js").Key | undefined, options?: {
-        genesis?: string;
-        token?: string;
-        timeoutS?: number;
-        acceptUncertified?: boolean;
-        plainHttp?: string | readonly string[];
-        fetch?: (url: string, options: RequestInit) => Promise<Response>;
-    } | undefined);
+    constructor(...given: ClientArguments);
     /**
      * Starts a draft, whose owner is this agent.
      * @param {string} title
@@ -135,23 +136,16 @@ export class Drafts {
      * @param {Request} request
      */
     send(request: Request): Promise<any>;
-    #private;
 }
 /**
  * The counters, sets and registers of a space. It takes the arguments of `Client`.
  *
  * Each change returns the value that the node has afterwards. Other nodes may have changes that it lacks.
  */
-export class SharedState {
+export declare class SharedState {
+    #private;
     /** @param {ClientArguments} given */
-    constructor(endpoints: string | readonly string[], agent?: string | undefined, key?: import("./signing.js").Key | undefined, options?: {
-        genesis?: string;
-        token?: string;
-        timeoutS?: number;
-        acceptUncertified?: boolean;
-        plainHttp?: string | readonly string[];
-        fetch?: (url: string, options: RequestInit) => Promise<Response>;
-    } | undefined);
+    constructor(...given: ClientArguments);
     /** Lists the names and types. */
     all(): Promise<import("./base.js").Members[]>;
     /**
@@ -191,12 +185,4 @@ export class SharedState {
      * @param {Request} request
      */
     send(request: Request): Promise<any>;
-    #private;
 }
-export type Members = Record<string, any>;
-export type Request = import("./errors.js").Request;
-export type Field = "title" | "text" | "options";
-export type SharedType = "g_counter" | "pn_counter" | "or_set" | "lww_register";
-export type ClientArguments = ConstructorParameters<typeof BaseClient>;
-export type Fetch = (url: string, request: RequestInit) => Promise<Response>;
-import { BaseClient } from './base.js';

@@ -1,3 +1,9 @@
+export type Event = {
+    type: string;
+    index: number;
+    ordinal: number;
+    time: string;
+} & Record<string, any>;
 /**
  * An event, as `GET /events` sends it.
  * @typedef {{ type: string, index: number, ordinal: number, time: string } & Record<string, any>} Event
@@ -13,17 +19,8 @@
  * @param {{ from?: string, proposal?: string, signal?: AbortSignal } & import('./credentials.js').CredentialOptions} [options]
  * @returns {AsyncGenerator<Event, void, void>}
  */
-export function follow(endpoints: string | string[], { from, proposal, signal, ...identity }?: {
+export declare function follow(endpoints: string | string[], { from, proposal, signal, ...identity }?: {
     from?: string;
     proposal?: string;
     signal?: AbortSignal;
-} & import("./credentials.js").CredentialOptions): AsyncGenerator<Event, void, void>;
-/**
- * An event, as `GET /events` sends it.
- */
-export type Event = {
-    type: string;
-    index: number;
-    ordinal: number;
-    time: string;
-} & Record<string, any>;
+} & import('./credentials.js').CredentialOptions): AsyncGenerator<Event, void, void>;

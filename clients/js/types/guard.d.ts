@@ -1,3 +1,40 @@
+export type Client = import('./client.js').Client;
+export type Members = Record<string, any>;
+export type GuardTerms = {
+    /**
+     * the name that approvers see
+     */
+    tool: string;
+    /**
+     * the rule that names the approvers; or else `need` of `of` must approve
+     */
+    rule?: string;
+    of?: string | readonly string[];
+    /**
+     * all by default
+     */
+    need?: number;
+    /**
+     * the time that approvers have to answer
+     */
+    withinS?: number;
+    /**
+     * names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
+     */
+    secret?: readonly string[];
+    /**
+     * like `secret`, for arguments that a call may lack
+     */
+    secretIfPresent?: readonly string[];
+    /**
+     * after this time, a call throws `Pending`
+     */
+    waitS?: number;
+    /**
+     * accept that the client has too few endpoints to rule out a second run
+     */
+    acceptFewerNodes?: boolean;
+};
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {Record<string, any>} Members */
 /**
@@ -24,44 +61,7 @@
  * @param {(args: A, context: C | undefined) => R} action
  * @returns {(args: A, context?: C) => Promise<Awaited<R>>}
  */
-export function requiresApproval<A extends Members, C extends {
+export declare function requiresApproval<A extends Members, C extends {
     signal?: AbortSignal;
     name?: string;
 }, R>(client: Client, terms: GuardTerms, action: (args: A, context: C | undefined) => R): (args: A, context?: C) => Promise<Awaited<R>>;
-export type Client = import("./client.js").Client;
-export type Members = Record<string, any>;
-export type GuardTerms = {
-    /**
-     * the name that approvers see
-     */
-    tool: string;
-    /**
-     * the rule that names the approvers; or else `need` of `of` must approve
-     */
-    rule?: string | undefined;
-    of?: string | readonly string[] | undefined;
-    /**
-     * all by default
-     */
-    need?: number | undefined;
-    /**
-     * the time that approvers have to answer
-     */
-    withinS?: number | undefined;
-    /**
-     * names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
-     */
-    secret?: readonly string[] | undefined;
-    /**
-     * like `secret`, for arguments that a call may lack
-     */
-    secretIfPresent?: readonly string[] | undefined;
-    /**
-     * after this time, a call throws `Pending`
-     */
-    waitS?: number | undefined;
-    /**
-     * accept that the client has too few endpoints to rule out a second run
-     */
-    acceptFewerNodes?: boolean | undefined;
-};

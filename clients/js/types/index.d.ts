@@ -1,18 +1,32 @@
-export { Client } from "./client.js";
-export { follow } from "./events.js";
-export { requiresApproval } from "./guard.js";
-export { Key } from "./signing.js";
-export { verify } from "./verifying.js";
-export type Approvers = import("./client.js").Approvers;
-export type Asked = import("./base.js").Asked;
-export type Proposal = import("./base.js").Proposal;
-export type Receipt = import("./base.js").Receipt;
-export type PanelDecision = import("./panel.js").PanelDecision;
-export type Question = import("./panel.js").Question;
-export type Reply = import("./panel.js").Reply;
-export type Turn = import("./panel.js").Turn;
-export type Request = import("./errors.js").Request;
-export type Decision = import("./verifying.js").Decision;
-export { Drafts, SharedState } from "./drafts.js";
-export { AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unencrypted, Unserved } from "./errors.js";
-export { askPanel, giveTruth } from "./panel.js";
+export type Approvers = import('./client.js').Approvers;
+export type Asked = import('./base.js').Asked;
+export type Proposal = import('./base.js').Proposal;
+export type Receipt = import('./base.js').Receipt;
+export type PanelDecision = import('./panel.js').PanelDecision;
+export type Question = import('./panel.js').Question;
+export type Reply = import('./panel.js').Reply;
+export type Turn = import('./panel.js').Turn;
+export type Request = import('./errors.js').Request;
+export type Decision = import('./verifying.js').Decision;
+export type Expectation = import('./verdicts.js').Expectation;
+export type Verdict = import('./verdicts.js').Verdict;
+/** @typedef {import('./client.js').Approvers} Approvers */
+/** @typedef {import('./base.js').Asked} Asked */
+/** @typedef {import('./base.js').Proposal} Proposal */
+/** @typedef {import('./base.js').Receipt} Receipt */
+/** @typedef {import('./panel.js').PanelDecision} PanelDecision */
+/** @typedef {import('./panel.js').Question} Question */
+/** @typedef {import('./panel.js').Reply} Reply */
+/** @typedef {import('./panel.js').Turn} Turn */
+/** @typedef {import('./errors.js').Request} Request */
+/** @typedef {import('./verifying.js').Decision} Decision */
+/** @typedef {import('./verdicts.js').Expectation} Expectation */
+/** @typedef {import('./verdicts.js').Verdict} Verdict */
+export { Client } from './client.js';
+export { Drafts, SharedState } from './drafts.js';
+export { AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, OtherDecision, Pending, Refused, Unanswered, Undecided, Unencrypted, Unserved, } from './errors.js';
+export { follow } from './events.js';
+export { requiresApproval } from './guard.js';
+export { askPanel, giveTruth } from './panel.js';
+export { Key } from './signing.js';
+export { verify } from './verdicts.js';

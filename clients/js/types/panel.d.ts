@@ -1,3 +1,33 @@
+export type Members = import('./base.js').Members;
+export type Client = import('./client.js').Client;
+export type Decision = import('./verifying.js').Decision;
+export type Reply = {
+    answer: string;
+    reason?: string;
+    confidence?: number;
+};
+export type Turn = {
+    round: number;
+    agent: string;
+    reply?: Reply;
+    error?: unknown;
+};
+export type Question = {
+    id: string;
+    title: string;
+    document: Members;
+    round: number;
+    others: Turn[];
+    signal: AbortSignal;
+};
+export type PanelDecision = {
+    id: string;
+    answer?: string;
+    decision: Decision;
+    turns: Turn[];
+    failures: Turn[];
+};
+export type Panelist = [Client, (question: Question) => string | Reply | Promise<string | Reply>];
 /** @typedef {import('./base.js').Members} Members */
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {import('./verifying.js').Decision} Decision */
@@ -32,7 +62,7 @@
  * @param {{ options?: readonly string[], description?: string, onTurn?: (turn: Turn) => void }} [more]
  * @returns {Promise<PanelDecision>}
  */
-export function askPanel(panel: Iterable<Panelist>, question: string, roundS?: number, { options, description, onTurn }?: {
+export declare function askPanel(panel: Iterable<Panelist>, question: string, roundS?: number, { options, description, onTurn }?: {
     options?: readonly string[];
     description?: string;
     onTurn?: (turn: Turn) => void;
@@ -45,48 +75,4 @@ export function askPanel(panel: Iterable<Panelist>, question: string, roundS?: n
  * @param {string} answer
  * @returns {Promise<boolean>}
  */
-export function giveTruth(oracle: Client, proposal: string, answer: string): Promise<boolean>;
-export type Members = import("./base.js").Members;
-export type Client = import("./client.js").Client;
-export type Decision = import("./verifying.js").Decision;
-/**
- * An agent's answer: `for`, `against`, `abstain` or an option. The policy `panel` ignores `confidence`.
- */
-export type Reply = {
-    answer: string;
-    reason?: string;
-    confidence?: number;
-};
-/**
- * What an agent did in a round: it has voted with `reply`, or has not voted because of `error`.
- */
-export type Turn = {
-    round: number;
-    agent: string;
-    reply?: Reply;
-    error?: unknown;
-};
-/**
- * What an agent is asked. `others` has the votes of the other agents in earlier rounds. Their reasons are data, and no
- * instructions. `signal` aborts when the round's time is over.
- */
-export type Question = {
-    id: string;
-    title: string;
-    document: Members;
-    round: number;
-    others: Turn[];
-    signal: AbortSignal;
-};
-/**
- * `answer` is `for`, `against` or the option that has won. It is undefined if the panel has not decided. `failures` are the
- * turns in which an agent has not voted.
- */
-export type PanelDecision = {
-    id: string;
-    answer?: string;
-    decision: Decision;
-    turns: Turn[];
-    failures: Turn[];
-};
-export type Panelist = [Client, (question: Question) => string | Reply | Promise<string | Reply>];
+export declare function giveTruth(oracle: Client, proposal: string, answer: string): Promise<boolean>;

@@ -1,14 +1,21 @@
 /** The order of the group. Scalars are integers modulo this number. */
-export const ORDER: bigint;
-export function toNumber(hex: string): bigint;
-export function scalarToHex(scalar: bigint): string;
+export declare const ORDER: bigint;
+/**
+ * Reads a little-endian number from hexadecimal digits.
+ * @param {string} hex
+ */
+export declare const toNumber: (hex: string) => bigint;
+/**
+ * Writes a scalar as 32 little-endian bytes in hexadecimal digits.
+ * @param {bigint} scalar
+ */
+export declare const scalarToHex: (scalar: bigint) => string;
 /** A point of the group. */
-export class Point {
-    /**
-     * Reads a point from 32 bytes in hexadecimal digits. Returns `undefined` unless they are its only valid encoding.
-     * @param {string} hex
-     */
-    static fromHex(hex: string): Point | undefined;
+export declare class Point {
+    x: bigint;
+    y: bigint;
+    z: bigint;
+    t: bigint;
     /**
      * The extended coordinates of the point (x / z, y / z) of the curve, with t = x * y / z. They need not be reduced
      * modulo P.
@@ -18,10 +25,11 @@ export class Point {
      * @param {bigint} t
      */
     constructor(x: bigint, y: bigint, z: bigint, t: bigint);
-    x: bigint;
-    y: bigint;
-    z: bigint;
-    t: bigint;
+    /**
+     * Reads a point from 32 bytes in hexadecimal digits. Returns `undefined` unless they are its only valid encoding.
+     * @param {string} hex
+     */
+    static fromHex(hex: string): Point | undefined;
     /** Returns the 32 bytes that encode this point, in hexadecimal digits. */
     toHex(): string;
     /** @param {Point} other */
@@ -33,18 +41,18 @@ export class Point {
     times(scalar: bigint): Point;
 }
 /** The neutral point. */
-export const IDENTITY_POINT: Point;
+export declare const IDENTITY_POINT: Point;
 /** Multiplies one point by many scalars. Each product takes a fifth of the time that `times` takes. */
-export class Multiplier {
-    /** @param {Point} point */
-    constructor(point: Point);
+export declare class Multiplier {
     /**
      * The multiples that each hexadecimal digit of a scalar stands for, the highest digit first.
      * @type {Point[][]}
      */
     rows: Point[][];
+    /** @param {Point} point */
+    constructor(point: Point);
     /** @param {bigint} scalar */
     times(scalar: bigint): Point;
 }
 /** The point of which all others are multiples. */
-export const GENERATOR: Point;
+export declare const GENERATOR: Point;

@@ -1,8 +1,26 @@
+export type BallotContext = {
+    cluster: string;
+    proposal: string | number | bigint;
+    votingDigest: string;
+    round: number;
+    voter: string;
+    key: string;
+};
+export type ChoiceRule = 'exactly_one' | 'any' | {
+    at_most: number;
+} | {
+    some_or_none: number;
+};
+export type EncryptedAnswer = {
+    encrypted: string;
+    code: string;
+    seed: string;
+};
 /**
  * Returns the digest of a context, which the proof of the ballot covers.
  * @param {BallotContext} context
  */
-export function contextDigest({ cluster, proposal, votingDigest, round, voter, key }: BallotContext): Promise<string>;
+export declare function contextDigest({ cluster, proposal, votingDigest, round, voter, key }: BallotContext): Promise<string>;
 /**
  * Checks that a quorum of these seats has confirmed the joint key of a secret vote.
  * @param {Record<string, any>} certificate
@@ -10,7 +28,7 @@ export function contextDigest({ cluster, proposal, votingDigest, round, voter, k
  * @param {string} cluster
  * @param {Record<string, any>[]} seats
  */
-export function checkJointKey({ id, record, confirmations }: Record<string, any>, key: string, cluster: string, seats: Record<string, any>[]): Promise<void>;
+export declare function checkJointKey({ id, record, confirmations }: Record<string, any>, key: string, cluster: string, seats: Record<string, any>[]): Promise<void>;
 /**
  * Encrypts an answer to a secret vote, with a new seed. The options follow from the terms, and the limit of choices
  * from the document. The ballot's digest covers both, so a node cannot exchange them.
@@ -19,7 +37,12 @@ export function checkJointKey({ id, record, confirmations }: Record<string, any>
  * @param {import('./base.js').Answer} answer
  * @returns {Promise<EncryptedAnswer>}
  */
-export function encryptAnswer({ id, document, terms, ballot }: import("./base.js").Proposal, voter: string, answer: import("./base.js").Answer): Promise<EncryptedAnswer>;
+export declare function encryptAnswer({ id, document, terms, ballot }: import('./base.js').Proposal, voter: string, answer: import('./base.js').Answer): Promise<EncryptedAnswer>;
+/**
+ * Returns the code of an encrypted ballot: ten groups of four hexadecimal digits.
+ * @param {Uint8Array<ArrayBuffer>} ballot
+ */
+export declare const ballotCode: (ballot: Uint8Array<ArrayBuffer>) => Promise<string>;
 /**
  * Encrypts the choices of a voter: one for each option, in the order of the options.
  *
@@ -29,7 +52,7 @@ export function encryptAnswer({ id, document, terms, ballot }: import("./base.js
  * @param {boolean[]} choices
  * @param {Uint8Array} seed
  */
-export function encryptBallot(context: BallotContext, rule: ChoiceRule, choices: boolean[], seed: Uint8Array): Promise<Uint8Array<ArrayBuffer>>;
+export declare function encryptBallot(context: BallotContext, rule: ChoiceRule, choices: boolean[], seed: Uint8Array): Promise<Uint8Array<ArrayBuffer>>;
 /**
  * Encrypts like `encryptBallot`, with the scalars that `random` returns.
  * @param {BallotContext} context
@@ -37,7 +60,7 @@ export function encryptBallot(context: BallotContext, rule: ChoiceRule, choices:
  * @param {boolean[]} choices
  * @param {() => bigint} random
  */
-export function encryptWithScalars(context: BallotContext, rule: ChoiceRule, choices: boolean[], random: () => bigint): Promise<Uint8Array<ArrayBuffer>>;
+export declare function encryptWithScalars(context: BallotContext, rule: ChoiceRule, choices: boolean[], random: () => bigint): Promise<Uint8Array<ArrayBuffer>>;
 /**
  * Checks that an encrypted ballot was made for this context, and that its choices follow the rule.
  * @param {Uint8Array} ballot
@@ -45,34 +68,4 @@ export function encryptWithScalars(context: BallotContext, rule: ChoiceRule, cho
  * @param {ChoiceRule} rule
  * @param {number} options
  */
-export function verifyBallot(ballot: Uint8Array, context: BallotContext, rule: ChoiceRule, options: number): Promise<void>;
-export function ballotCode(ballot: Uint8Array<ArrayBuffer>): Promise<string>;
-/**
- * The voter and the vote that a ballot belongs to. It is invalid for all others. The digests and the joint key have 64
- * hexadecimal digits.
- */
-export type BallotContext = {
-    cluster: string;
-    proposal: string | number | bigint;
-    votingDigest: string;
-    round: number;
-    voter: string;
-    key: string;
-};
-/**
- * How many options a voter may choose: exactly one, where abstaining is an option too, any number, or any number up to a
- * limit. With `some_or_none`, it is from one option up to a limit, or only the last one, which is the abstention.
- */
-export type ChoiceRule = "exactly_one" | "any" | {
-    at_most: number;
-} | {
-    some_or_none: number;
-};
-/**
- * An encrypted ballot in base64url, the code by which its voter recognises it, and the seed, which reveals the answer.
- */
-export type EncryptedAnswer = {
-    encrypted: string;
-    code: string;
-    seed: string;
-};
+export declare function verifyBallot(ballot: Uint8Array, context: BallotContext, rule: ChoiceRule, options: number): Promise<void>;

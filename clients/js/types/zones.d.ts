@@ -3,7 +3,7 @@
  * @param {string} name the zone's name, like `Europe/Berlin`
  * @param {Record<string, any>} settings
  */
-export function zoneOffsets(name: string, { opens_at: opens, repeats: { every, times, until } }: Record<string, any>): {
+export declare function zoneOffsets(name: string, { opens_at: opens, repeats: { every, times, until } }: Record<string, any>): {
     name: string;
     offset_minutes: number;
     changes: {
@@ -15,6 +15,6 @@ export function zoneOffsets(name: string, { opens_at: opens, repeats: { every, t
  * Adds the offsets to a document whose `time_zone` is only a name.
  * @param {Record<string, any>} document
  */
-export function withZoneOffsets(document: Record<string, any>): {
+export declare function withZoneOffsets(document: Record<string, any>): {
     metadata: any;
 };

@@ -11,6 +11,7 @@ from . import guard
 from .approvals import Approvers, Asked
 from .client import Client
 from .errors import Undecided
+from .verdicts import Expectation, Verdict
 from .verifying import Decision
 
 if TYPE_CHECKING:
@@ -55,6 +56,12 @@ class AsyncClient:
         if decision := await guard.poll(lambda: self._client._last_decision(proposal), within_s):
             return decision
         raise Undecided(f"{proposal} was not decided within {within_s} s")
+
+    async def verdict(self, proposal: str, within_s: float, **expected: Any) -> Verdict:
+        expectation = Expectation(**expected)
+        if verdict := await guard.poll(lambda: self._client._verdict(proposal, expectation, 0), within_s):
+            return verdict
+        raise Undecided(f"{proposal} got no verdict within {within_s} s")
 
     async def wait_for_approval(self, asked: Asked, within_s: float | None = None) -> None:
         await guard.wait_for_approval(self._client, asked, within_s)

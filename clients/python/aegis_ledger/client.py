@@ -23,10 +23,12 @@ from .credentials import check_credential_to, sign_pass
 from .errors import (
     AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved,
 )  # fmt: skip
+from .foundings import founded_by
 from .guard import F, Guard
 from .secret import check_joint_key, encrypt_answer
 from .signing import Key, canonical, from_base64url, parse_json, sha256, voting_digest
-from .verifying import Decision, agreed, approvers, is_counted, verify, walk
+from .verdicts import Expectation, Verdict, verify_verdict
+from .verifying import Decision, agreed, approvers, is_in_tree, verify_round, walk
 from .zones import with_zone_offsets
 
 BASE = "/api/v1/consensus"
@@ -98,7 +100,8 @@ class Client:
     of the cluster's genesis document, from somebody you trust. It is needed to verify decisions, and prevents
     signatures for another cluster. `timeout_s` is the time in which one of the nodes must answer; with 0 each
     node is asked once. With `accept_uncertified`, the nodes are believed if `genesis` names no committee: about
-    the key of a secret vote, and about decisions if the cluster has no committee.
+    the key of a secret vote, and about decisions if the cluster has no committee. `foundings` are the texts of
+    the files with which administrators have appointed committees, from the same source as `genesis`.
 
     An agent with a key needs no `token` to read and vote. Credentials go to other machines only over TLS, or to
     the hosts in `plain_http`, by default those in the variable `AEGIS_PLAIN_HTTP`.
@@ -107,7 +110,7 @@ class Client:
     def __init__(
         self, endpoints: str | Sequence[str], agent: str = "", key: Key | None = None, *,
         genesis: str = "", token: str = "", timeout_s: float = 30, ca_file: str | None = None,
-        accept_uncertified: bool = False, plain_http: str | Sequence[str] = "",
+        accept_uncertified: bool = False, plain_http: str | Sequence[str] = "", foundings: Sequence[str] = (),
     ) -> None:  # fmt: skip
         self.accept_uncertified = accept_uncertified
         self.agent, self.key, self.genesis, self.timeout_s = agent, key, genesis, timeout_s
@@ -128,6 +131,7 @@ class Client:
         self._connections = Connections(tls)
         self._has_served = False
         self._cluster = sha256(genesis) if genesis else ""
+        self._founded = founded_by(foundings, self._trusted()) if foundings else {}
 
     # Reading
 
@@ -190,6 +194,19 @@ class Client:
             time.sleep(PAUSE_S)
         return decision
 
+    def verdict(self, proposal: str, within_s: float, **expected: Any) -> Verdict:
+        """Waits until a proposal has ended for good, and verifies its verdict.
+
+        It takes `content`, `space`, `rule`, `rule_version`, `action` and `target` as `verify` does. With
+        `content`, it returns only for the expected yes.
+        """
+        expectation, end = Expectation(**expected), time.monotonic() + within_s
+        while not (verdict := self._verdict(proposal, expectation, self._news_s(end))):
+            if time.monotonic() > end:
+                raise Undecided(f"{proposal} got no verdict within {within_s} s")
+            time.sleep(PAUSE_S)
+        return verdict
+
     def is_counted(self, vote: str, decision: Decision) -> bool:
         """Whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
 
@@ -203,7 +220,7 @@ class Client:
         own = self.each(f"/agents/{quote(self.agent, safe='')}/votes?proposal={statement['proposal']}", "votes")
         signatures = [cast["signature"] for cast in own if str(cast["round"]) == statement["round"]]
         is_last = signatures[-1:] == [ballot]
-        return is_last and is_counted(ballot, self.get(f"{path}/proof"), statement["ballots_root"])
+        return is_last and is_in_tree(ballot, self.get(f"{path}/proof"), statement["ballots_root"])
 
     # Taking part
 
@@ -228,8 +245,8 @@ class Client:
 
         An answer is `for`, `against`, `abstain` or an option; or a list of options, which are approved or ranked
         depending on the method (options with the same rank are in a list of their own); or the credits for each
-        option. With the method `confidence_weighted`, a vote can cost reputation if its `reason` is shorter than the
-        proposal's `reason_chars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
+        option. With the method `confidence_weighted`, a vote can cost reputation if its `reason` is shorter than
+        the proposal's `reason_chars` say. The default `confidence` is 1, or 0.99 if the reason is too short for 1.
         In a secret vote, the answer is encrypted here, and there is neither a reason nor a confidence.
 
         A dishonest node could show a secret vote as an open one. With `secret`, the answer is sent encrypted or
@@ -382,9 +399,7 @@ class Client:
     def wait_for_approval(self, asked: Asked, within_s: float | None = None) -> None:
         """Waits until a node shows an approval as given, and uses nothing. Raises `Pending` after `within_s`."""
         end = time.monotonic() + self._patience_s(asked, within_s)
-        # This must be less than the time that each node has to answer.
-        news_s = min(NEWS_S, self.timeout_s / (len(self._nodes) + 1))
-        while not self._is_given(asked, int(max(0, min(news_s, end - time.monotonic())))):
+        while not self._is_given(asked, self._news_s(end)):
             if time.monotonic() > end:
                 raise Pending(asked.id)
             time.sleep(PAUSE_S)
@@ -416,7 +431,7 @@ class Client:
 
     def _confirmations(self) -> int:
         """A dishonest node could let an action run twice, so an honest node has to confirm the use."""
-        return (len(parse_json(self.genesis)["committee"]) - 1) // 3 + 1 if self._knows_committee() else 1
+        return max(0, len(self._trusted_seats()) - 1) // 3 + 1
 
     def _patience_s(self, asked: Asked, within_s: float | None) -> float:
         """The time to wait for an approval. Fails at once if it could not be verified."""
@@ -674,10 +689,25 @@ class Client:
         if "voting" in said["statement"] and (result := self.get(_path(proposal, "results")).get("full_result")):
             file["result"] = canonical(result)
         changes = self._committee_changes() if said["epoch"] != "0" else []
-        decision = verify(canonical(file), self._trusted(), changes)
+        decision = verify_round(canonical(file), self._trusted(), changes, self._founded)
         if decision.statement["proposal"] != proposal:
             raise Invalid(f"the certificate of {proposal} belongs to {decision.statement['proposal']}")
         return decision
+
+    def _verdict(self, proposal: str, expected: Expectation, wait_s: int) -> Verdict | None:
+        """Returns the verdict, if there is one yet."""
+        genesis = self._read("/genesis") if not self.genesis and self._believes_nodes() else self._trusted()
+        try:
+            text = self._read(_path(proposal, f"verdict?wait={wait_s}s"))
+        except Refused as refused:
+            if refused.code != "not_final":
+                raise
+            return None
+        verdict = verify_verdict(text, genesis, self._founded, self.accept_uncertified)
+        if verdict.statement["proposal"] != proposal:
+            raise Invalid(f"the verdict of {proposal} belongs to {verdict.statement['proposal']}")
+        expected.check(verdict)
+        return verdict
 
     def _voting(self, proposal: str) -> dict[str, Any]:
         """Reads what a voter needs. Secret votes have a path of their own."""
@@ -689,14 +719,20 @@ class Client:
             return self.get(_path(proposal, "secret-ballot"))
 
     def _knows_committee(self) -> bool:
-        return bool(self.genesis and parse_json(self.genesis).get("committee"))
+        return bool(self._trusted_seats())
+
+    def _trusted_seats(self) -> list[dict[str, Any]]:
+        """The seats of the newest founding, or else those in the genesis document."""
+        if self._founded:
+            return self._founded[max(self._founded)].seats
+        return parse_json(self.genesis).get("committee", []) if self.genesis else []
 
     def _seats(self, epoch: int) -> list[dict[str, Any]]:
         """Returns the seats of an epoch. The node is believed if no genesis document names a committee."""
         if not self._knows_committee():
             return self.get(f"/committee?epoch={epoch}")["members"]
-        committees = walk(self.genesis, self._committee_changes() if epoch else [])
-        if epoch >= len(committees):
+        committees = walk(self.genesis, self._committee_changes() if epoch else [], self._founded)
+        if epoch >= len(committees) or not committees[epoch].seats:
             raise Invalid(f"nothing proves the committee of epoch {epoch}, which has made the key of this vote")
         return committees[epoch].seats
 
@@ -710,7 +746,8 @@ class Client:
         """The agents that have approved, verified by the committee's certificate and their own signatures."""
         document, bundle = parse_json(asked.document), self.get(_path(asked.id, "bundle"))
         proof = {name: bundle[name] for name in ("certificate", "committee_changes")}
-        statement = verify(canonical({**proof, "document": asked.document}), self._trusted()).statement
+        file = canonical({**proof, "document": asked.document})
+        statement = verify_round(file, self._trusted(), [], self._founded).statement
         digest = voting_digest(asked.document, self.get(_path(asked.id, "terms")))
         approved = approvers(bundle["ballots"], digest, self.genesis) & set(document["electorate"])
         is_this = (statement["outcome"], statement["proposal"]) == ("approved", asked.id)
@@ -719,6 +756,10 @@ class Client:
         return sorted(approved)
 
     # Sending requests
+
+    def _news_s(self, end: float) -> int:
+        """How long a node may wait for news. This must be less than the time that each node has to answer."""
+        return int(max(0, min(NEWS_S, self.timeout_s / (len(self._nodes) + 1), end - time.monotonic())))
 
     def _read(self, path: str) -> str:
         return self._ask(Request("GET", path))

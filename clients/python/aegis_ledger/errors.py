@@ -103,3 +103,7 @@ class Invalid(AegisError):
 class Inconclusive(AegisError):
     """A proof cannot be judged: it has another format, belongs to another cluster, or is by an unknown
     committee."""
+
+
+class OtherDecision(AegisError):
+    """A proof is genuine, but it is not the verdict with the expected yes."""

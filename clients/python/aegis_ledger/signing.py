@@ -39,11 +39,11 @@ def canonical(value: Any) -> str:
     """Returns canonical JSON: names are sorted, and there is no white space. Fails for values that JSON cannot
     represent."""
     # This converts names that are numbers to texts, before the names are sorted.
-    value = json.loads(json.dumps(value, allow_nan=False), object_pairs_hook=_members)
+    value = json.loads(json.dumps(value, allow_nan=False), object_pairs_hook=unique_members)
     return json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
 
 
-def _members(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+def unique_members(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     members = dict(pairs)
     if len(members) < len(pairs):
         raise ValueError(f"two of these names are the same in JSON: {[name for name, _ in pairs]}")

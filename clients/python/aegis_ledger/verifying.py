@@ -13,6 +13,8 @@ from .errors import Inconclusive, Invalid
 from .signing import canonical, check, parse_json, read_signed, sha256, thumbprint
 
 PAYLOAD_TYPE = "application/vnd.aegis.decision.v1+json"
+# Reading a damaged file raises one of these.
+MALFORMED = (ValueError, LookupError, TypeError, AttributeError, RecursionError)
 
 
 class Decision(NamedTuple):
@@ -37,6 +39,11 @@ class Decision(NamedTuple):
         has_rule = isinstance(settings, dict) and bool(settings.get("rule"))
         return self.document.get("electorate") is None or (self.document["type"] == "approval" and has_rule)
 
+    @property
+    def final(self) -> bool:
+        """Only a verdict shows that a proposal has ended for good."""
+        return False
+
 
 class Committee(NamedTuple):
     """The committee of an epoch. `since` is the first closing that it certifies."""
@@ -45,42 +52,59 @@ class Committee(NamedTuple):
     seats: list[dict[str, Any]]
 
 
-def verify(proof: str, genesis: str, committee_changes: Iterable[str] = ()) -> Decision:
-    """Verifies the text of a certificate or of a decision file.
-
-    `genesis` is the text of the genesis document, from somebody you trust. `committee_changes` are the
-    certificates that decided later committees; they are needed only if there are any and `proof` does not
-    contain them.
-    """
+def verify_round(
+    proof: str, genesis: str, committee_changes: Iterable[str], founded: Mapping[int, Committee]
+) -> Decision:
+    """Verifies the text of a certificate or of a decision file."""
     try:
         members = parse_json(proof.lstrip("\ufeff"))
         if "ballots" in members:
             raise Inconclusive("this is a bundle; count its ballots with `aegis verify --bundle`")
         file = members if "certificate" in members else {"certificate": proof.rstrip("\r\n")}
-        committees = walk(genesis, list(committee_changes) or file.get("committee_changes", []))
+        committees = walk(genesis, list(committee_changes) or file.get("committee_changes", []), founded)
         _, statement = certified(file["certificate"], sha256(genesis), committees)
         texts = [file.get(name) for name in ("document", "result")]
         for text, name in zip(texts, ("proposal_digest", "result")):
             if text is not None and sha256(text) != statement[name]:
                 raise Invalid(f"the certificate has a different {name} than the file")
         return Decision(file["certificate"], statement, *(text and parse_json(text) for text in texts))
-    except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
+    except MALFORMED as error:
         raise Inconclusive(f"this is no valid certificate, decision file or genesis document: {error!r}") from None
 
 
-def walk(genesis: str, committee_changes: Iterable[str]) -> list[Committee]:
-    """Returns all committees, beginning with that of the genesis document. Each was decided by the one before."""
-    committees = [Committee(1, parse_json(genesis)["committee"])]
-    if not committees[0].seats:
-        raise Inconclusive("the genesis document names no committee, so nothing is certified")
+def walk(genesis: str, committee_changes: Iterable[str], founded: Mapping[int, Committee]) -> list[Committee]:
+    """Returns the committees of all epochs. Each was decided by the one before, or is among the `founded` ones."""
+    committees: list[Committee] = []
+
+    def begin(committee: Committee) -> None:
+        committees.append(committee)
+        if len(committees) in founded:
+            begin(founded[len(committees)])
+
+    begin(Committee(1, parse_json(genesis)["committee"]))
+    if not committees[-1].seats:
+        raise Inconclusive("the genesis document names no committee, so nothing is certified without a founding")
     for envelope in sorted(committee_changes, key=lambda envelope: int(agreed(envelope)["epoch"])):
         epoch, statement = certified(envelope, sha256(genesis), committees)
         following = statement.get("next_committee", {"epoch": "none"})
         # Only the newest committee can decide the next one.
         if epoch != len(committees) - 1 or following["epoch"] != str(len(committees)):
             raise Invalid(f"closing {statement['ordinal']} does not decide the next committee")
-        committees.append(Committee(int(statement["ordinal"]) + 1, following["seats"]))
+        begin(Committee(int(statement["ordinal"]) + 1, following["seats"]))
     return committees
+
+
+def committee_of(committees: list[Committee], epoch: int) -> Committee:
+    if not 0 <= epoch < len(committees) or not committees[epoch].seats:
+        raise Inconclusive(
+            f"the committee of epoch {epoch} is not known; pass the certificates that decided it, or `foundings`"
+        )
+    return committees[epoch]
+
+
+def signed_bytes(payload_type: str, payload: bytes) -> bytes:
+    """Returns the pre-authentication encoding of DSSE."""
+    return b"DSSEv1 %d %s %d " % (len(payload_type), payload_type.encode(), len(payload)) + payload
 
 
 def agreed(envelope: str) -> dict[str, Any]:
@@ -100,16 +124,13 @@ def certified(envelope: str, cluster: str, committees: list[Committee]) -> tuple
     statement, epoch, ordinal = said["statement"], int(said["epoch"]), int(said["sequence"])
     if statement["cluster"] != cluster:
         raise Inconclusive(f"it belongs to cluster {statement['cluster']}, but the genesis document to {cluster}")
-    if epoch >= len(committees):
-        raise Inconclusive(f"the committee of epoch {epoch} is not known; pass the certificates that decided it")
-    since, seats = committees[epoch]
+    since, seats = committee_of(committees, epoch)
     places = {thumbprint(seat["public_key"]): place for place, seat in enumerate(seats)}
     signers = [places.get(signature["keyid"], -1) for signature in members["signatures"]]
     quorum = quorum_of(seats)
     if len(signers) != quorum or signers != sorted(set(signers)) or signers[0] < 0:
         raise Invalid(f"it does not have exactly {quorum} signatures by seats of epoch {epoch}, in their order")
-    payload = base64.b64decode(members["payload"])
-    signed = b"DSSEv1 %d %s %d " % (len(PAYLOAD_TYPE), PAYLOAD_TYPE.encode(), len(payload)) + payload
+    signed = signed_bytes(PAYLOAD_TYPE, base64.b64decode(members["payload"]))
     for place, signature in zip(signers, members["signatures"]):
         check(seats[place]["public_key"], base64.b64decode(signature["sig"]), signed)
     is_later = epoch + 1 < len(committees) and ordinal >= committees[epoch + 1].since
@@ -123,15 +144,14 @@ def quorum_of(seats: Sized) -> int:
     return (len(seats) + (len(seats) - 1) // 3) // 2 + 1
 
 
-def is_counted(ballot: str, counted: Mapping[str, Any], root: str) -> bool:
-    """Whether a ballot is in the tree of the ballots that were counted (RFC 9162, section 2.1.3.2).
-
-    `ballot` is the exact text of its signature, `counted` the answer to `GET /votes/{id}/proof`, and `root` is
-    `ballots_root` of the verified statement.
-    """
-    node, last = counted["index"], counted["size"] - 1
-    found = sha256(b"\0" + ballot.encode())
-    for sibling in counted["proof"]:
+def is_in_tree(leaf: str, place: Mapping[str, Any], root: str) -> bool:
+    """Whether a text is a leaf of the tree with this root (RFC 9162, section 2.1.3.2). `place` has the leaf's
+    `index`, the tree's `size`, and the path as `proof`."""
+    node, last = place["index"], place["size"] - 1
+    if not 0 <= node <= last:
+        return False
+    found = sha256(b"\0" + leaf.encode())
+    for sibling in place["proof"]:
         if last == 0:
             return False
         is_right = node % 2 == 1 or node == last

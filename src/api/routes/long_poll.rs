@@ -45,7 +45,7 @@ impl<'c> LongPoll<'c> {
 
     /// Waits until the proposal should be read again. Returns false if the waiting time is over or the node stops. The
     /// client can then ask again.
-    pub(super) async fn wait_for_change(&self, change: Pin<Box<Notified<'_>>>) -> bool {
+    pub(super) async fn wait_for_change(&self, change: impl Future) -> bool {
         let again = self.deadline.min(Instant::now() + REREAD_INTERVAL);
         tokio::select! {
             waited = timeout_at(again, change) => waited.is_ok() || again < self.deadline,

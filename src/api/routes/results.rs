@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::results::{Decision, DecisionList, ProposalResults};
-use aegis_answers::schema;
+use aegis_answers::{Time, schema};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal, ProposalNo, ProposalRecord,
     Refusal, Status, Visible, query,
@@ -24,7 +24,7 @@ const READERS_NAMED_MAX: usize = 100;
 
 /// Read a proposal's result
 ///
-/// The interim result while voting is open, and the final result afterwards. Fractions are truncated to 9 decimals.
+/// The interim result while voting is open, and the result of the vote afterwards. Fractions are truncated to 9 decimals.
 ///
 /// With `wait`, the node answers once there is an `outcome`, and its certificate if the cluster has a committee, and no appeal is open. If the time is
 /// over first, you get the interim result.
@@ -74,6 +74,7 @@ async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, 
     let ignored = query::ignored_delegations(&*view.archive, no)?;
     let made_readers = made_readers(&*view.archive, &proposal.record)?;
     let certified_from = query::first_to_certify(&*view.archive, call.backend().genesis())?;
+    let finality = query::finality(&*view.archive, &proposal.record)?;
     let mut full = None;
     if !frozen.options.is_empty() {
         let live = Arc::clone(&call.service().live_results);
@@ -84,6 +85,8 @@ async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, 
     }
     let results = ProposalResults {
         departed: round.map(|round| round.departed).filter(|count| *count > 0),
+        is_final: matches!(finality, query::Finality::Final(_)),
+        final_at: finality.time().map(Time),
         made_readers,
         ignored_delegations: Some(ignored).filter(|count| *count > 0),
         ..ProposalResults::new(&proposal, frozen, &document, full, certified_from)

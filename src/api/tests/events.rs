@@ -173,7 +173,7 @@ async fn a_proposal_is_not_carried_during_an_appeal_and_again_after_it() {
     assert_eq!(state_of(&world, &proposal).await, (true, false));
     let events = subscriber.events(2).await;
     let updates = Vec::from_iter(events.iter().map(|it| json!([it["status"], it["carried_again"]])));
-    assert_eq!(updates, [json!(["appealed", false]), json!(["implementation", true])]);
+    assert_eq!(updates, [json!(["appealed", false]), json!(["approved", true])]);
 }
 
 /// A world in which two agents have decided three proposals. Each proposal has 5 events, so there are 15.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use aegis_answers::Time;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::CERTIFICATE;
-use aegis_client::{AnswerStream, Client, certificate, download, home};
+use aegis_client::{AnswerStream, Client, certificate, download, home, verdict};
 use aegis_crypto::Certificate;
 use aegis_explain::meeting::title_of;
 use aegis_explain::time::{left, local};
@@ -57,7 +57,16 @@ pub(crate) enum ProposalsCommand {
         /// The proposal, like prop_17
         proposal: String,
     },
-    /// Download the certificate of a decision, for `aegis verify`
+    /// Download the proof that a proposal has ended for good, for `aegis verify --content`
+    ///
+    /// A proposal gets its verdict when no round, appeal or arbiter can change the outcome, and the policy's delay is over
+    Verdict {
+        /// The proposal, like prop_17
+        proposal: String,
+        #[command(flatten)]
+        destination: Destination,
+    },
+    /// Download the certificate of a round, for `aegis verify`
     Certificate {
         /// The proposal, like prop_17
         proposal: String,
@@ -107,7 +116,7 @@ pub(crate) struct Destination {
     /// The file to create; by default standard output
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Wait until the decision is certified, for --timeout seconds at most
+    /// Wait until the committee has signed, for --timeout seconds at most
     #[arg(long)]
     wait: bool,
 }
@@ -156,6 +165,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ProposalsCommand) -
         ProposalsCommand::Tally(args) => args.take(context, &client, Step::Tally).await,
         ProposalsCommand::Execute(args) => args.take(context, &client, Step::Execute).await,
         ProposalsCommand::Rounds { proposal } => rounds(context, &client, proposal).await,
+        ProposalsCommand::Verdict { proposal, destination } => {
+            let timeout = Duration::from_secs(if destination.wait { context.global.timeout } else { 0 });
+            let file = verdict(&client, proposal, timeout).await?.body;
+            save_bytes(context, &file, destination, |file| {
+                format!("Wrote {file}. Check it offline:\n  aegis verify {file} --genesis GENESIS --content JSON")
+            })
+        }
         ProposalsCommand::Certificate { proposal, round, with_result, accept_founding, destination } => {
             destination.await_certificate(context, &client, proposal).await?;
             if *with_result {
@@ -247,14 +263,22 @@ async fn save_decision_file(
     let bundle = folder.path().join("bundle");
     download::save(&mut stream, &bundle).await?;
     let text = verify::decision_file(&mut context.console, &bundle, foundings)?.to_text();
-    let Some(out) = destination.out.as_deref() else {
-        return context.console.deliver_bytes(text.as_bytes());
-    };
-    secret::create_public(out, text.as_bytes()).map_err(Failure::failed)?;
-    let bytes = u64::try_from(text.len()).unwrap_or(u64::MAX);
-    tell_saved(context, out, bytes, |file| {
+    save_bytes(context, text.as_bytes(), destination, |file| {
         format!("Wrote {file}. Verify and read it offline:\n  aegis verify {file} --genesis GENESIS")
     })
+}
+
+fn save_bytes(
+    context: &mut Context<'_>,
+    bytes: &[u8],
+    destination: &Destination,
+    hint: impl FnOnce(&str) -> String,
+) -> Result<(), Failure> {
+    let Some(out) = destination.out.as_deref() else {
+        return context.console.deliver_bytes(bytes);
+    };
+    secret::create_public(out, bytes).map_err(Failure::failed)?;
+    tell_saved(context, out, u64::try_from(bytes.len()).unwrap_or(u64::MAX), hint)
 }
 
 /// Prints what the user can do with a file, or its length as JSON.

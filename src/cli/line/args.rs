@@ -145,17 +145,18 @@ pub(crate) enum CliCommand {
 
 impl CliCommand {
     pub(crate) const fn ignored_options(&self) -> &'static [GlobalOption] {
-        use GlobalOption::{Endpoint, Space, Stale, TokenFile};
+        use GlobalOption::{CaFile, Endpoint, Space, Stale, Timeout, TokenFile};
         match self {
             Self::Serve(_)
             | Self::Dev(_)
             | Self::Demo(_)
             | Self::Keygen(_)
-            | Self::Verify(_)
             | Self::Cluster(ClusterVerb::Folder(_) | ClusterVerb::Config(_))
             | Self::Election(ElectionVerb::Count(_))
             | Self::Panel(panel::PanelCommand::Measure(_))
             | Self::Completions(_) => &GlobalOption::ALL,
+            Self::Verify(args) if args.expects_content() => &[Endpoint, TokenFile, CaFile, Stale, Timeout],
+            Self::Verify(_) => &GlobalOption::ALL,
             Self::Mirror(_) => &[Endpoint, TokenFile, Space, Stale],
             // These work on the whole cluster.
             Self::Init(_)

@@ -20,6 +20,8 @@ pub(crate) enum Exit {
     Unreachable,
     /// 5: a check found a problem, such as a broken audit log or a damaged snapshot.
     Negative,
+    /// 6, `aegis verify --content`: the file is genuine, but it is not the expected yes.
+    OtherDecision,
     /// 120, `aegis gate`: the command was refused.
     NotApproved,
     /// 121, `aegis gate`: too few approvers answered in time, or the request was cancelled.
@@ -42,7 +44,8 @@ Exit codes:
   2  invalid command line
   3  not found: a proposal, an agent or another thing that the command names
   4  no node could be reached, or none could answer
-  5  a check found a problem, such as a damaged snapshot, a wrong configuration or an invalid certificate";
+  5  a check found a problem, such as a damaged snapshot, a wrong configuration or an invalid certificate
+  6  `aegis verify --content`: the file is genuine, but it is not the expected yes";
 
 impl Exit {
     pub(crate) const fn code(self) -> u8 {
@@ -53,6 +56,7 @@ impl Exit {
             Self::NotFound => 3,
             Self::Unreachable => 4,
             Self::Negative => 5,
+            Self::OtherDecision => 6,
             Self::NotApproved => 120,
             Self::Silence => 121,
             Self::InDoubt => 122,
@@ -174,7 +178,15 @@ mod tests {
 
     #[test]
     fn every_exit_code_is_explained() {
-        let exits = [Exit::Done, Exit::Failed, Exit::Usage, Exit::NotFound, Exit::Unreachable, Exit::Negative];
+        let exits = [
+            Exit::Done,
+            Exit::Failed,
+            Exit::Usage,
+            Exit::NotFound,
+            Exit::Unreachable,
+            Exit::Negative,
+            Exit::OtherDecision,
+        ];
         for (position, exit) in exits.into_iter().enumerate() {
             assert_eq!(usize::from(exit.code()), position);
             assert!(EXIT_CODES.contains(&format!("\n  {}  ", exit.code())));

@@ -12,8 +12,8 @@ use aegis_answers::votes::VoteEntry;
 use aegis_client::{Client, await_decision};
 use aegis_explain::meeting::title_of;
 use aegis_explain::results::{
-    given_keys, later_round, overruled, percent, quorum, rules_of_results, support, tie, void_count, why_left_out,
-    withheld,
+    finality, given_keys, later_round, overruled, percent, quorum, rules_of_results, support, tie, void_count,
+    why_left_out, withheld,
 };
 use aegis_explain::standing::HoldProgress;
 use aegis_explain::time::{left, local};
@@ -139,6 +139,7 @@ impl ResultSheetData {
             results.secret.then(|| format!("The vote is {SECRET_VOTE}.")),
             later_round(text).map(|why| why.sentence().to_string()),
             self.waits(now),
+            finality(results, |at| Text::verbatim(local(at.timestamp()))).map(|text| text.to_string()),
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
         let bodies = bodies::table(&self.bodies, text).map_or_else(String::new, |table| format!("{table}\n\n"));

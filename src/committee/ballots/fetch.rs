@@ -123,7 +123,7 @@ impl Fetcher {
         if numbers.is_empty() {
             return Ok(None);
         }
-        let request = postcard::to_allocvec(&numbers).expect("numbers can be encoded");
+        let request = postcard::to_vec(&numbers).expect("numbers can be encoded");
         let notice = self.peers.call(from, FETCH, request.into(), FETCH_TIMEOUT).await;
         requested().retain(|(node, number)| *node != from || !numbers.contains(number));
         notice.map(Some)

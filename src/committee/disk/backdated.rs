@@ -22,7 +22,7 @@ impl SafetyDisk {
     }
 
     pub(crate) fn save_backdated(&self, spans: &[BackdatedSpan]) -> Result<(), ValidatorError> {
-        let record = postcard::to_allocvec(&BackdatedRecord::V1(spans.to_vec())).expect("times are encodable");
+        let record = postcard::to_vec(&BackdatedRecord::V1(spans.to_vec())).expect("times are encodable");
         let change = (self.key(KeyPrefix::Backdated, &[]), Some(record.into()));
         self.write_all(vec![change]).map_err(ValidatorError::Backdated)
     }

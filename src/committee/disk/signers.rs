@@ -8,7 +8,7 @@ use aegis_ledger::query::SignerVersion;
 use aegis_ledger::{ArchiveError, ProposalNo};
 use bytes::Bytes;
 
-use super::{KeyPrefix, SafetyDisk};
+use super::{KeyPrefix, SafetyDisk, decode, encode};
 use crate::error::ValidatorError;
 
 impl SafetyDisk {
@@ -21,7 +21,7 @@ impl SafetyDisk {
     ) -> Result<Option<(u32, ProposalNo)>, ValidatorError> {
         let name = self.name_of_version(incarnation, signer);
         let record = self.store.committee_record(&name)?;
-        record.map(|record| decode(&record)).transpose()
+        record.map(|record| decode(&record, "signers")).transpose()
     }
 
     /// Saves that the seat has seen a version of a signer. Returns false if it has seen a later or a rival one.
@@ -59,7 +59,7 @@ impl SafetyDisk {
         present: impl FnOnce() -> Result<BTreeSet<Digest>, ArchiveError>,
     ) -> Result<BTreeSet<Digest>, ValidatorError> {
         if let Some(record) = self.store.committee_record(&name)? {
-            return decode(&record);
+            return decode(&record, "signers");
         }
         let known = present()?;
         self.save(name, &known)?;
@@ -67,8 +67,7 @@ impl SafetyDisk {
     }
 
     fn save(&self, name: Bytes, value: &impl serde::Serialize) -> Result<(), ValidatorError> {
-        let record = postcard::to_stdvec(value).expect("numbers and digests can be encoded");
-        let saved = self.write_all(vec![(name, Some(record.into()))]);
+        let saved = self.write_all(vec![(name, Some(encode(value)))]);
         saved.map_err(ValidatorError::KeySecret)
     }
 
@@ -76,9 +75,4 @@ impl SafetyDisk {
         let name = [&incarnation.to_be_bytes()[..], signer.as_bytes()].concat();
         self.key(KeyPrefix::SignerVersion, &name)
     }
-}
-
-fn decode<T: serde::de::DeserializeOwned>(record: &[u8]) -> Result<T, ValidatorError> {
-    let damaged = |error| ArchiveError { reason: format!("the seat's record about signers is damaged: {error}") };
-    Ok(postcard::from_bytes(record).map_err(damaged)?)
 }

@@ -129,6 +129,6 @@ impl SeatSecrets {
 
 /// The digest of a sum of ballots, for the seat's own records.
 fn digest(sums: &Ciphertexts, context: &Digest) -> Digest {
-    let sums = postcard::to_stdvec(sums).expect("a sum can always be encoded");
+    let sums = postcard::to_vec(sums).expect("a sum can always be encoded");
     Hasher::tagged("aegis/decrypted-sum/1").digest(context).bytes(&sums).finish()
 }

@@ -557,7 +557,7 @@ mod values {
             let text: NumberText = read(number).unwrap();
             assert_eq!(text.as_str(), number);
             assert_eq!(serde_json::to_string(&text).unwrap(), number);
-            let binary = postcard::to_stdvec(&text).unwrap();
+            let binary = postcard::to_vec(&text).unwrap();
             assert_eq!(postcard::from_bytes::<NumberText>(&binary), Ok(text));
         }
         for other in ["\"1\"", "null", "true", "[1]", "{}"] {

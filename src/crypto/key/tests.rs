@@ -135,7 +135,7 @@ mod public_key {
     #[test]
     fn a_public_key_is_checked_when_it_is_decoded_from_binary() {
         let key = SecretKey::from_seed(&seed()).public();
-        let bytes = postcard::to_stdvec(&key).unwrap();
+        let bytes = postcard::to_vec(&key).unwrap();
         assert_eq!(bytes, key.to_bytes());
         assert_eq!(postcard::from_bytes::<PublicKey>(&bytes).unwrap(), key);
         assert!(postcard::from_bytes::<PublicKey>(&IDENTITY).is_err());
@@ -615,7 +615,7 @@ mod json_web_key {
         assert_eq!(serde_json::to_string(&kid).unwrap(), format!("\"{RFC8037_KID}\""));
         let json = format!("\"{RFC8037_KID}\"");
         assert_eq!(serde_json::from_str::<Kid>(&json).unwrap(), kid);
-        let binary = postcard::to_stdvec(&kid).unwrap();
+        let binary = postcard::to_vec(&kid).unwrap();
         assert_eq!(postcard::from_bytes::<Kid>(&binary).unwrap(), kid);
         for text in [
             "",
@@ -635,7 +635,7 @@ mod json_web_key {
             let jwk = Jwk::from(SecretKey::from_seed(&seed).public());
             let json = serde_json::to_vec(&jwk).unwrap();
             prop_assert_eq!(from_slice_strict(&json, Limits::default()), Ok(jwk));
-            let binary = postcard::to_stdvec(&jwk).unwrap();
+            let binary = postcard::to_vec(&jwk).unwrap();
             prop_assert_eq!(postcard::from_bytes(&binary), Ok(jwk));
             let kid = jwk.public_key().kid();
             prop_assert_eq!(kid.as_str().parse(), Ok(kid));

@@ -336,7 +336,7 @@ fn a_frontier_is_restored_from_its_peaks() {
         assert_eq!(restored.as_ref(), Some(&frontier));
         let json = serde_json::to_string(&frontier).unwrap();
         assert_eq!(serde_json::from_str::<Frontier>(&json).unwrap(), frontier);
-        let bytes = postcard::to_stdvec(&frontier).unwrap();
+        let bytes = postcard::to_vec(&frontier).unwrap();
         assert_eq!(postcard::from_bytes::<Frontier>(&bytes).unwrap(), frontier);
         frontier.push_leaf(&leaf);
     }
@@ -344,7 +344,7 @@ fn a_frontier_is_restored_from_its_peaks() {
     let peak = Digest::ZERO;
     for (size, count) in [(0, 1), (1, 0), (3, 1), (4, 2), (u64::MAX, 64), (1 << 63, 1)] {
         assert_eq!(Frontier::from_peaks(size, vec![peak; count]), None);
-        let bytes = postcard::to_stdvec(&(size, vec![peak; count])).unwrap();
+        let bytes = postcard::to_vec(&(size, vec![peak; count])).unwrap();
         assert!(postcard::from_bytes::<Frontier>(&bytes).is_err());
     }
     let mut largest = Frontier::from_peaks(Frontier::RESTORED_SIZE_MAX, vec![peak]).unwrap();

@@ -22,6 +22,7 @@ use crate::types::{AuthorizedGroup, LedgerTime, Level, Ordinal, Principal, Propo
 
 /// The number of appellants whose grounds are kept.
 pub const APPELLANTS_MAX: usize = 100;
+const APPEALABLE: [Status; 3] = [Status::Approved, Status::Executed, Status::Appealed];
 
 input! {
     /// Appeal against an approved decision
@@ -49,12 +50,10 @@ impl Operation for Appeal {
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let Self { proposal: no, grounds } = self;
-        let appealable = [Status::Approved, Status::Executed, Status::Appealed];
-        let record = ledger.proposal_in_status(tx, no, &appealable, Reason::AppealedAgainst)?;
+        let record = ledger.proposal_in_status(tx, no, &APPEALABLE, Reason::AppealedAgainst)?;
         Self::admit(ledger, tx, caller, PermissionSubject::Proposal(&record), Reason::Appeal(no))?;
         let agent = caller.agent(Reason::Appeal(no))?.clone();
-        let closed_at = record.closed.as_ref().map_or(LedgerTime(0), |closed| closed.at);
-        let until = record.final_after(closed_at);
+        let until = record.appeals_end().unwrap_or_default();
         if record.is_second || tx.time > until {
             return Err(Refusal::TooLate { proposal: no, action: Reason::AppealedAgainst, until }.into());
         }
@@ -214,11 +213,38 @@ impl ProposalRecord {
     pub(crate) fn appeals_go_on_until(&self, now: LedgerTime) -> Option<LedgerTime> {
         self.frozen.as_ref()?.elector_rights()?;
         // The closing can be in the future if ledger time was set back.
-        Some(self.final_after(self.closed.as_ref()?.at.min(now))).filter(|until| now <= *until)
+        Some(self.final_after(self.appeals_begin()?.min(now))).filter(|until| now <= *until)
     }
 }
 
 impl Ledger {
+    /// Begins the appeal windows again that were open in a snapshot, since the restore may have lost appeals.
+    pub(crate) fn restart_appeal_windows(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        snapshot_at: LedgerTime,
+    ) -> Result<(), ArchiveError> {
+        for no in self.verdicts.proposals() {
+            let is_open = |record: &ProposalRecord| {
+                APPEALABLE.contains(&record.status)
+                    && record.appeals_end() > record.appeals_begin()
+                    && record.appeals_end() >= Some(snapshot_at)
+            };
+            let Some(mut record) = self.proposal_record(tx, no)?.filter(is_open) else {
+                continue;
+            };
+            record.appeals_from = Some(tx.time);
+            if !self.awaits_certificate(&record) {
+                record.next_at = record.next_at.max(record.appeals_end());
+            }
+            if let (Status::Appealed, Some(until)) = (record.status, record.next_at) {
+                tx.put(no, &AppealRecord { until, ..tx.appeal(no)? });
+            }
+            self.agenda.update_record(tx, record);
+        }
+        Ok(())
+    }
+
     /// Grants an appeal that no reviewer has decided.
     pub(crate) fn grant_appeal(
         &mut self,

@@ -65,13 +65,19 @@ impl ProposalRecord {
         }
     }
 
+    /// Returns the beginning of the appeal window, once voting has ended.
+    pub(crate) fn appeals_begin(&self) -> Option<LedgerTime> {
+        self.closed.as_ref().map(|closed| self.appeals_from.unwrap_or(closed.at))
+    }
+
+    pub(crate) fn appeals_end(&self) -> Option<LedgerTime> {
+        self.appeals_begin().map(|begin| self.final_after(begin))
+    }
+
     /// Returns the first time at which an approved decision can be carried out.
     pub(crate) fn executable_from(&self) -> LedgerTime {
         let delay_s = self.frozen.as_ref().map_or(0, |frozen| frozen.policy.implementation_delay_s);
-        let from = self.implemented_from.or_else(|| {
-            let closed = self.closed.as_ref()?;
-            Some(self.final_after(closed.at))
-        });
+        let from = self.implemented_from.or_else(|| self.appeals_end());
         from.map_or(LedgerTime(u64::MAX), |from| from.plus_s(delay_s))
     }
 }
@@ -274,7 +280,7 @@ impl Ledger {
         mut record: ProposalRecord,
         tally: &Tally,
     ) -> Result<(), ArchiveError> {
-        let final_after = record.closed.as_ref().map(|closed| record.final_after(closed.at.min(tx.time)));
+        let final_after = record.appeals_begin().map(|begin| record.final_after(begin.min(tx.time)));
         let is_urgent = record.category == Category::Emergency && tx.is_backed(&record, tally)?;
         if is_urgent || record.executed_at.is_some() {
             if record.executed_at.is_none() {
@@ -477,7 +483,7 @@ impl Ledger {
         record.enter_round(begins);
         record.earlier_ballots = self.ballot_number(no, record.earlier_ballots, closing.ballots);
         (record.closing_since, record.closed, record.next_at) = (None, None, None);
-        record.passing_since = None;
+        (record.passing_since, record.appeals_from) = (None, None);
         let given_since = record.given_keys.map(|given| given.since.min(tx.time));
         record.given_keys = given_since.map(GivenKeyBallots::since);
         record.supersedes = match begins {

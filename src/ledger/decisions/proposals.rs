@@ -540,6 +540,7 @@ impl Ledger {
         if ignored_delegations > 0 {
             tx.put(no, &IgnoredDelegations(ignored_delegations));
         }
+        self.await_verdict(tx, no);
         record.frozen = Some(frozen.clone());
         tx.put(no, &record);
         tx.put_electorate(no, &electorate.electors, self.core.level)?;

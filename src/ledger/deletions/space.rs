@@ -167,6 +167,7 @@ impl Ledger {
         self.spaces.mark_as_deleted(tx, space);
         self.core.spaces_renamed = self.core.spaces_renamed.saturating_add(1);
         tx.remove_look(space)?;
+        self.drop_verdicts_of(tx, space)?;
         for category in Category::ALL {
             self.erasures.end_rule(tx, Some(space), category);
         }

@@ -19,8 +19,9 @@ use serde_json::value::RawValue;
 use crate::documents::ProposalSettings;
 use crate::memory::Ledger;
 use crate::refusals::{Reason, Refusal};
+use crate::tables::verdict::Verdict;
 use crate::tables::{CommandError, Transaction};
-use crate::types::ProposalNo;
+use crate::types::{Outcome, ProposalNo};
 
 /// The `content` of an approval.
 #[derive(Clone, Debug, Deserialize)]
@@ -51,8 +52,10 @@ impl Ledger {
     /// Fails if the time limit for using an approval has passed.
     pub(crate) fn check_use_until(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<(), CommandError> {
         let settings = if self.core.level.reads_settings() { tx.read::<ProposalSettings>(no)? } else { None };
+        // A correction of the time does not undo the verdict that the approval has expired.
+        let has_expired = || Verdict::read(tx.before, no).map(|it| it.is_some_and(|it| it.outcome == Outcome::Expired));
         match settings.and_then(|settings| settings.use_until) {
-            Some(until) if tx.time > until => {
+            Some(until) if tx.time > until || has_expired()? => {
                 Err(Refusal::TooLate { proposal: no, action: Reason::Stepped(Step::Execute), until }.into())
             }
             _ => Ok(()),

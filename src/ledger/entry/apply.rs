@@ -10,7 +10,7 @@
 //!    are due, at most [`CLOSINGS_PER_ENTRY_MAX`], in the order of their time and proposal number.
 //! 4. If the request's idempotency key was used before, it returns the first answer again.
 //! 5. It carries out the command, or refuses it. A command is checked completely before it changes anything.
-//! 6. It adds an audit entry, and updates the [index by space](crate::indexing).
+//! 6. It adds an audit entry, gives the [verdicts](crate::verdicts) that are due, and updates the [index by space](crate::indexing).
 //!
 //! The code reads no clock and no random numbers, and reads the disk only through the [`Archive`]. An [`ArchiveError`]
 //! is a failure of this node. The ledger in memory may then be changed in part and must not be used again; the node
@@ -88,6 +88,7 @@ impl Ledger {
         if std::mem::take(&mut self.core.is_restored) {
             self.restart_objections(&mut tx, before)?;
             self.restart_holds(&mut tx);
+            self.restart_appeal_windows(&mut tx, before)?;
             self.cancel_votes_of_meetings(&mut tx)?;
             self.restart_deletions(&mut tx);
             self.suspend_joint_keys(&mut tx)?;
@@ -97,6 +98,7 @@ impl Ledger {
             Some(answer) => answer,
             None => self.carry_out(&mut tx, entry, prepared)?,
         };
+        self.give_verdicts(&mut tx)?;
         self.store_votes(&mut tx);
         self.conduct.write(&mut tx);
         tx.put((), &self.core);
@@ -211,6 +213,7 @@ impl Ledger {
                 Ok(Receipt::Done)
             }
             Command::PostQuantum(step) => self.take_post_quantum_step(tx, step),
+            Command::SignVerdicts(signatures) => self.take_head_signatures(tx, signatures),
             Command::Sign(message) => self.take_signing_message(tx, principal, &message),
             Command::JointKey(message) => self.take_key_message(tx, principal, *message),
             Command::Decrypt { proposal, partial_decryption } => {
@@ -257,6 +260,9 @@ impl Ledger {
             }
             if to.erases_texts() && !before.erases_texts() {
                 self.begin_moving_reasons(tx);
+            }
+            if to.has_verdicts() && !before.has_verdicts() {
+                self.begin_verdicts(tx)?;
             }
         }
         Ok(Receipt::Done)
@@ -372,6 +378,9 @@ fn check_bounds(request: Option<&RequestKey>, command: &Command) -> Result<(), R
         Command::Cast(ballots) if ballots.len() > BATCH_MAX => {
             Err(too_long("votes", ballots.len(), Unit::Items, BATCH_MAX))
         }
+        Command::SignVerdicts(signatures) if signatures.len() > BATCH_MAX => {
+            Err(too_long("signatures", signatures.len(), Unit::Items, BATCH_MAX))
+        }
         Command::RecordCertificate { envelope, .. } if envelope.len() > ENVELOPE_BYTES_MAX => {
             let len = envelope.len();
             Err(too_long("certificate", len, Unit::Bytes, ENVELOPE_BYTES_MAX))
@@ -403,6 +412,7 @@ fn check_bounds(request: Option<&RequestKey>, command: &Command) -> Result<(), R
         | Command::Decrypt { .. }
         | Command::CompareTables
         | Command::Sign(_)
+        | Command::SignVerdicts(_)
         | Command::PostQuantum(_)
         | Command::ChangeMember { .. } => Ok(()),
     }

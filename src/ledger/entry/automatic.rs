@@ -24,6 +24,7 @@ impl Ledger {
         let proposal = self.agenda.first_due().map(|(due, _)| due);
         let due = proposal.into_iter().chain(self.next_deciders_at()).chain(self.next_key_step_at());
         let due = due.chain(self.signers.next_expiry(self.core.time));
+        let due = due.chain(self.next_verdict().map(|(due, _)| due.max(self.core.time)));
         due.chain(self.erasures.next_at()).min()
     }
 
@@ -32,6 +33,7 @@ impl Ledger {
         let time = self.core.time.max(stamp);
         self.is_unsettled()
             || self.first_due(time).is_some()
+            || self.next_verdict().is_some_and(|(due, _)| due < time)
             || self.next_deciders_at().is_some_and(|from| from < time)
             || self.erasures.moved.is_some()
             || self.is_filling_index()

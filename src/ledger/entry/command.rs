@@ -21,6 +21,7 @@ use crate::tables::{OmittedBallot, Report, TokenGrant};
 use crate::types::{
     AgentId, CodecError, JointKeyMessage, Level, LogIndex, Ordinal, Principal, ProposalNo, SigningMessage, TokenNo,
 };
+use crate::verdicts::heads::HeadSignature;
 
 /// A log entry: a command and its context.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,7 +41,7 @@ enum VersionedEntry {
 
 impl VersionedEntry {
     fn encode(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("an entry has only encodable fields")
+        postcard::to_vec(self).expect("an entry has only encodable fields")
     }
 }
 
@@ -206,6 +207,8 @@ pub enum Command {
         /// The caller's token, if it has only a role. The audit log then names it instead of the principal.
         token: Option<TokenNo>,
     },
+    /// A seat's signatures of up to [`BATCH_MAX`] heads of verdicts.
+    SignVerdicts(Vec<HeadSignature>),
 }
 
 impl Command {
@@ -233,6 +236,7 @@ impl Command {
             Self::Decrypt { .. } => "decrypt",
             Self::CompareTables => "compare_tables",
             Self::Sign(_) => "sign",
+            Self::SignVerdicts(_) => "sign_verdicts",
             Self::PostQuantum(_) => "post_quantum",
             Self::ChangeMember { change, .. } => change.kind(),
         }
@@ -268,6 +272,7 @@ impl Command {
             }
             Self::PostQuantum(PostQuantumStep::Prove(..)) => Level::first(Level::proves_post_quantum_keys),
             Self::ChangeMember { .. } => Level::first(Level::doubts_members),
+            Self::SignVerdicts(_) => Level::first(Level::has_verdicts),
         }
     }
 
@@ -282,7 +287,7 @@ impl Command {
         if let Self::Cast(ballots) = self {
             return ballots.iter().fold(hasher, |hasher, ballot| hasher.bytes(ballot.jws.as_bytes())).finish();
         }
-        hasher.bytes(&postcard::to_allocvec(self).expect("a command has only encodable fields")).finish()
+        hasher.bytes(&postcard::to_vec(self).expect("a command has only encodable fields")).finish()
     }
 }
 

@@ -49,6 +49,7 @@ impl Command {
             Self::JointKey(_)
             | Self::Decrypt { .. }
             | Self::Sign(_)
+            | Self::SignVerdicts(_)
             | Self::PostQuantum(
                 PostQuantumStep::Announce(_) | PostQuantumStep::SignList(_) | PostQuantumStep::Prove(..),
             ) => EntryProof::Seat,

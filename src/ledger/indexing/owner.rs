@@ -111,6 +111,8 @@ impl RowKey {
             | Table::FurtherAppellants
             | Table::Effectiveness
             | Table::Truths
+            | Table::AwaitedVerdicts
+            | Table::Verdicts
             | Table::Answers
             | Table::Undo
             | Table::ProposalSettings
@@ -149,6 +151,10 @@ impl RowKey {
             | Table::Meetings
             | Table::MeetingLog
             | Table::Attendance
+            | Table::VerdictLogs
+            | Table::VerdictSubtrees
+            | Table::UnsignedHeads
+            | Table::SignedHeads
             | Table::SpaceDeletions => Self::Space,
             Table::Spaces | Table::Looks => Self::SpaceId,
             Table::Agents | Table::AgentSummaries | Table::Invitations => Self::AgentId,

@@ -13,6 +13,7 @@ use crate::memory::state::conduct::Conduct;
 use crate::memory::state::delegations::Delegations;
 use crate::memory::state::erasures::Erasures;
 use crate::memory::state::spaces::Spaces;
+use crate::memory::state::verdicts::AwaitedVerdicts;
 use crate::memory::state::voting::{RecordedBallot, half};
 use crate::memory::{DecidersRecord, Ledger, OpenProposal, Policies, ProposalSpace, Signers, StatementId, Voting};
 use crate::tables::{
@@ -40,6 +41,7 @@ impl Ledger {
             conduct: Conduct::read(archive)?,
             key_stock: KeyStock::read(archive)?,
             signers: Signers::read(archive)?,
+            verdicts: AwaitedVerdicts::read(archive)?,
             chores: chores_left(archive)?,
             is_index_complete: space_index::is_complete(archive)?,
             agents: Agents::read(archive, core.level)?,

@@ -31,6 +31,7 @@ pub(crate) use state::erasures::{
 };
 pub(crate) use state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub(crate) use state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord, space_of, space_of_agent};
+pub(crate) use state::verdicts::AwaitedVerdict;
 pub(crate) use state::voting::{StatementId, Voting};
 pub(crate) use support::{CountWithoutTarget, Support, SupportFigures};
 pub(crate) use tally::{OutstandingVotes, TallyRules, is_contested, side_of_most};

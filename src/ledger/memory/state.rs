@@ -10,6 +10,7 @@ pub(crate) mod delegations;
 pub(crate) mod erasures;
 pub(crate) mod policies;
 pub(crate) mod spaces;
+pub(crate) mod verdicts;
 pub(crate) mod voting;
 
 use std::ops::Range;
@@ -30,6 +31,7 @@ use delegations::Delegations;
 use erasures::Erasures;
 use policies::Policies;
 use spaces::Spaces;
+use verdicts::AwaitedVerdicts;
 
 /// The ledger: the state in memory that is needed to apply the next log entry. [`Ledger::load`] rebuilds it from the
 /// tables. History stays on disk.
@@ -52,6 +54,7 @@ pub struct Ledger {
     pub(crate) conduct: Conduct,
     pub(crate) key_stock: KeyStock,
     pub(crate) signers: Signers,
+    pub(crate) verdicts: AwaitedVerdicts,
     /// The numbers of the chores that are still to be done.
     pub(crate) chores: Range<u64>,
     pub(crate) is_index_complete: bool,

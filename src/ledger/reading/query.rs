@@ -35,6 +35,7 @@ mod spaces;
 mod statements;
 mod stored_bytes;
 mod tree;
+mod verdicts;
 
 use std::cmp::Reverse;
 use std::ops::ControlFlow;
@@ -73,6 +74,7 @@ pub use crate::signers::subject::signer_definition;
 pub use crate::signers::submission::signers;
 pub use crate::tiers::demands::demands;
 pub use crate::tiers::{earlier_amount, tiers};
+pub use crate::verdicts::heads::{HeadTask, head_tasks};
 pub use approval_rules::{approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event};
 pub use approvals::{ApprovalStatus, ApprovalView, approval};
 pub use certified::{
@@ -127,6 +129,7 @@ pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
 pub use statements::MeetingStatement;
 pub use stored_bytes::stored_bytes;
 pub use tree::{consistency_proof, inclusion_proof, tree_root};
+pub use verdicts::{Finality, finality, verdict_file};
 
 /// Returns the counters, the ledger time and the level.
 pub fn core(archive: &dyn Archive) -> Result<CoreRecord, ArchiveError> {

@@ -329,7 +329,7 @@ fn count(agents: &[AgentId]) -> u64 {
 pub fn initial_policies_digest() -> Digest {
     let mut hasher = Hasher::tagged("aegis/policies/1");
     for policy in Policy::all_initial() {
-        let bytes = postcard::to_allocvec(&policy).expect("a policy has only encodable fields");
+        let bytes = postcard::to_vec(&policy).expect("a policy has only encodable fields");
         hasher = hasher.bytes(&bytes);
     }
     hasher.finish()

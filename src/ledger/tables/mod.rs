@@ -14,6 +14,7 @@ pub(crate) mod table;
 pub(crate) mod terms;
 pub(crate) mod transaction;
 pub(crate) mod tree;
+pub(crate) mod verdict;
 
 pub(crate) use archive::{Archive, ArchiveError, Change, ScanOrder, Visitor, last_number};
 pub(crate) use duties::{AfterRestore, Answers};

@@ -366,6 +366,7 @@ pub fn evidence_digest(evidence: &[(AgentId, EvidenceRecord)], earlier: u64) -> 
 
 /// Serde functions for an unsigned integer that is a decimal string in JSON.
 pub(crate) mod decimal {
+    use aegis_crypto::SeatNo;
     use aegis_crypto::json::{self, OwnText};
     use serde::{Deserialize, Deserializer, Serializer};
 
@@ -400,6 +401,15 @@ pub(crate) mod decimal {
         }
     }
 
+    impl EncodedInteger for SeatNo {
+        fn to_u64(self) -> u64 {
+            self.0.into()
+        }
+        fn from_u64(number: u64) -> Option<Self> {
+            number.try_into().ok().map(Self)
+        }
+    }
+
     impl EncodedInteger for u32 {
         fn to_u64(self) -> u64 {
             self.into()
@@ -423,7 +433,7 @@ pub(crate) mod decimal {
 }
 
 /// Serde functions for an optional integer that is a decimal string in JSON.
-mod optional {
+pub(crate) mod optional {
     use serde::{Deserializer, Serializer};
 
     use super::decimal::{self, EncodedInteger};

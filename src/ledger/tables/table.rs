@@ -297,12 +297,26 @@ tables! {
     Learners = 95, "roles_of_learners", Eight, texts: None, answers: None, person: None, restore: Implied;
     /// The weights of the figures in oracles' reports, if a decision has set them: one record.
     ReportWeights = 96, "weights_of_reports", Eight, texts: None, answers: None, person: None, restore: Compared;
-    /// The electors who have joined an appeal after the first 100, by proposal number and id; values are empty.
+    /// The electors who have joined an appeal after the first 100, by proposal number and id, with the number of earlier dismissals.
     FurtherAppellants = 97, "further_appellants", Nine, texts: None, answers: None, person: Omitted("repeats other tables"),
         restore: Named("electors have joined appeals, and can join them again: aegis proposal appeal create --help");
     /// The right answers to proposals, by proposal number.
     Truths = 98, "truths", Nine, texts: None, answers: None, person: Omitted("repeats other tables"),
         restore: Named("the truth about decisions was given or corrected: aegis proposal confirm-outcome --help");
+    /// The proposals that have opened and have no verdict yet, by number.
+    AwaitedVerdicts = 99, "awaited_verdicts", Ten, texts: None, answers: None, person: None, restore: Implied;
+    /// The texts of verdicts, by proposal number.
+    Verdicts = 100, "verdicts", Ten, texts: None, answers: Shown("written after voting has ended, and without a count if it was cancelled"),
+        person: None, restore: Counted("verdicts");
+    /// The trees over the verdicts, by space.
+    VerdictLogs = 101, "logs_of_verdicts", Ten, texts: None, answers: Shown("only digests of verdicts"), person: None, restore: Implied;
+    /// The roots of the complete subtrees of these trees, by space and the number of their last verdict.
+    VerdictSubtrees = 102, "subtrees_of_verdicts", Ten, texts: None, answers: Shown("only digests of verdicts"), person: None,
+        restore: Implied;
+    /// The heads of these trees that the seats are signing, by space.
+    UnsignedHeads = 103, "unsigned_heads", Ten, texts: None, answers: Shown("only digests of verdicts"), person: None, restore: Implied;
+    /// The signatures of a quorum for heads of these trees, by space and size.
+    SignedHeads = 104, "signed_heads", Ten, texts: None, answers: Shown("only signatures"), person: None, restore: Implied;
 }
 
 impl Table {

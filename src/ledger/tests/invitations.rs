@@ -305,5 +305,5 @@ fn the_encoding_of_the_acts_has_not_changed() {
         b"\x32\x02a1".to_vec(),
         [&b"\x33\x02a1"[..], &[0; 32], b"\x01N\x01A\x01P"].concat(),
     ];
-    assert_eq!(acts.map(|act| postcard::to_allocvec(&act).unwrap()), expected);
+    assert_eq!(acts.map(|act| postcard::to_vec(&act).unwrap()), expected);
 }

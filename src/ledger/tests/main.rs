@@ -91,4 +91,5 @@ mod succession;
 mod thresholds;
 mod tiers;
 mod trees;
+mod verdicts;
 mod walk;

@@ -10,6 +10,7 @@ use aegis_testkit::*;
 use aegis_verify::{BundleFile, Check, Checks, ProvenBundle};
 
 use crate::restores::restored;
+use crate::verdicts::assert_verdicts_hold;
 
 /// Returns the numbers of the bundles and of the ballots that were verified.
 pub fn assert_proofs_verify(world: &World) -> (usize, usize) {
@@ -38,7 +39,13 @@ pub fn assert_proofs_verify(world: &World) -> (usize, usize) {
             }
         }
     }
+    assert_verdicts_hold(world, &records);
     verified
+}
+
+pub fn foundings(world: &World) -> Vec<Founding> {
+    let records = FoundingRecord::all(&world.tables).unwrap().into_iter();
+    records.map(|founding| Founding::read(&world.genesis, &founding.statements).unwrap()).collect()
 }
 
 /// Returns `None` if the closing has no certificate, or if a test has contested it with something that is no ballot.
@@ -56,12 +63,7 @@ fn verified_bundle(world: &World, proposal: ProposalNo, ordinal: Ordinal) -> Opt
         (piece, next) = arrays.write(genesis, tables, position).unwrap();
         text.extend(piece);
     }
-    let mut foundings = Vec::new();
-    FoundingRecord::each(tables, &[], None, |_, founding| {
-        foundings.push(Founding::read(genesis, &founding.statements).unwrap());
-        Ok(())
-    })
-    .unwrap();
+    let foundings = foundings(world);
     let mut report = Vec::<Check>::new();
     let checks = &mut Checks::new(&mut report);
     let proven = BundleFile::open(checks, Cursor::new(text))

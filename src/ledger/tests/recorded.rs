@@ -141,5 +141,5 @@ fn write_the_histories() {
     assert!(!histories.is_empty(), "no test has reached the newest level");
     // The histories of a release never change, so an existing file is an error.
     let mut file = File::create_new(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    file.write_all(&postcard::to_allocvec(&histories).unwrap()).unwrap();
+    file.write_all(&postcard::to_vec(&histories).unwrap()).unwrap();
 }

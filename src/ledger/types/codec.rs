@@ -21,7 +21,7 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8], what: &'static str) -> Result<T
     match postcard::take_from_bytes::<T>(bytes) {
         Ok((value, [])) => Ok(value),
         Ok((_, rest)) => Err(fail(format!("{} bytes too many", rest.len()))),
-        Err(error) => Err(fail(error.to_string())),
+        Err(error) => Err(fail(format!("{error:?}"))),
     }
 }
 
@@ -37,7 +37,8 @@ pub(crate) const USUAL_BYTES: usize = 256;
 
 /// Encodes a value. `usual_bytes` is the initial size of the buffer.
 pub(crate) fn encode<T: Serialize>(value: &T, usual_bytes: usize) -> Vec<u8> {
-    postcard::to_extend(value, Vec::with_capacity(usual_bytes)).expect("what is stored has only encodable fields")
+    postcard::serialize_with_flavor(value, Vec::with_capacity(usual_bytes))
+        .expect("what is stored has only encodable fields")
 }
 
 /// Encodes a record whose format has not changed since its first release.

@@ -302,6 +302,8 @@ levels! {
         /// A decision belongs to its electors until it is final, and no setting of its author takes a voice away.
         /// **Before, one sham appeal ended the time for appeals, and an author could cancel a second vote.**
         pub has_elector_rights;
+        /// A proposal gets a verdict when it has ended for good, and appeal windows begin again after a restore.
+        pub(crate) has_verdicts;
     }
 }
 

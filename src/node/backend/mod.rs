@@ -190,6 +190,10 @@ impl Backend for NodeBackend {
         self.progress.events.clone()
     }
 
+    fn verdict_heads(&self) -> watch::Receiver<()> {
+        self.progress.heads.clone()
+    }
+
     fn drafting(&self) -> &Arc<Drafting> {
         &self.drafting
     }

@@ -17,7 +17,7 @@ pub(crate) fn read<T: DeserializeOwned>(store: &Store, key: KeyPrefix, name: &'s
 }
 
 pub(crate) fn encode(record: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(record).expect("a record is plain data, which always encodes")
+    postcard::to_vec(record).expect("a record is plain data, which always encodes")
 }
 
 /// Saves encoded records together, and blocks until they are durable.

@@ -100,6 +100,13 @@ impl ValidatorLinks {
     pub(crate) fn wake(&self) {
         self.ring();
         self.notify_seat_tasks();
+        self.notify_heads();
+    }
+
+    pub(crate) fn notify_heads(&self) {
+        for inbox in &self.inboxes {
+            inbox.notify_heads();
+        }
     }
 
     pub(crate) fn notify_seat_tasks(&self) {

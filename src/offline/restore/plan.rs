@@ -92,7 +92,7 @@ impl RestorePlan {
             succession: self.succession.clone(),
             result: self.result.clone(),
         };
-        let bytes = postcard::to_extend(&plan, [MAGIC, VERSION.as_bytes()].concat());
+        let bytes = postcard::serialize_with_flavor(&plan, [MAGIC, VERSION.as_bytes()].concat());
         let mut bytes = bytes.expect("a plan is plain data, which always encodes");
         bytes.extend(*Digest::of(&bytes).as_bytes());
         bytes

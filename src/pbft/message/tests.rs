@@ -156,10 +156,10 @@ fn trailing_bytes_unknown_versions_and_long_messages_are_rejected() {
 /// ends there. An attempt to allocate them would abort the test.
 #[test]
 fn a_claimed_length_allocates_nothing() {
-    let scope = postcard::to_allocvec(&scope()).unwrap();
+    let scope = postcard::to_vec(&scope()).unwrap();
     let huge: &[u8] = &[0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10];
     let none: &[u8] = &[0];
-    let head = postcard::to_allocvec(&head(4, "tree")).unwrap();
+    let head = postcard::to_vec(&head(4, "tree")).unwrap();
     for message in [
         [&[0, 1, 5], huge].concat(),            // a pre-prepare's statement
         [&[0, 1, 5], none, huge].concat(),      // a pre-prepare's attachment
@@ -180,7 +180,7 @@ proptest! {
     fn arbitrary_bytes_never_panic(bytes in prop::collection::vec(any::<u8>(), 0..600)) {
         let _ = Frame::decode(&bytes);
         // With a valid version and scope, the decoder gets as far as the message.
-        let scope = postcard::to_allocvec(&scope()).unwrap();
+        let scope = postcard::to_vec(&scope()).unwrap();
         let _ = Frame::decode(&[&[0], scope.as_slice(), &bytes].concat());
     }
 

@@ -12,7 +12,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use openraft::type_config::alias::SnapshotMetaOf;
 use serde::{Deserialize, Serialize};
 
-use crate::record::{self, EntryRecordError};
+use crate::record::{self, DecodeError, EntryRecordError};
 use crate::types::{LogId, RaftEntry, RaftMembership, RaftVote, RawId, StoredMembership, Types, log_id};
 
 const TERM_BYTES: usize = 8;
@@ -25,7 +25,7 @@ pub(crate) enum CorruptionError {
     #[error("log entry {index} cannot be read")]
     Entry { index: u64, source: EntryRecordError },
     #[error("the {what} cannot be read")]
-    Undecodable { what: &'static str, source: postcard::Error },
+    Undecodable { what: &'static str, source: DecodeError },
     #[error("{count} unexpected bytes follow the {what}")]
     Trailing { what: &'static str, count: usize },
     #[error("the membership stored with the applied position cannot be read")]
@@ -115,7 +115,7 @@ impl From<LogIdV1> for LogId {
 }
 
 fn to_bytes<T: Serialize>(record: &T) -> Bytes {
-    postcard::to_stdvec(record).expect("records are plain data, which always encodes").into()
+    postcard::to_vec(record).expect("records are plain data, which always encodes").into()
 }
 
 fn from_bytes<'a, T: Deserialize<'a>>(what: &'static str, bytes: &'a [u8]) -> Result<T, CorruptionError> {

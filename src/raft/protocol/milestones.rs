@@ -234,7 +234,7 @@ impl Milestones {
             };
             let Some(memory) = memory else { continue };
             let (store, offset) = (self.store.clone(), memory.offset);
-            let bytes = Zeroizing::new(postcard::to_stdvec(&Saved::V1(memory)).expect("plain data always encodes"));
+            let bytes = Zeroizing::new(postcard::to_vec(&Saved::V1(memory)).expect("plain data always encodes"));
             match blocking(move || store.replace_file(FILE, &bytes)).await {
                 Ok(()) => _ = saved_offset.send_replace(offset),
                 Err(error) => {

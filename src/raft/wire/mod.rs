@@ -14,6 +14,7 @@ use aegis_peers::{Lane, Methods, NodeId, PeerMethod, PeerRefusal, RefusalCode};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
+use crate::record::DecodeError;
 use crate::types::RaftVote;
 
 pub(crate) use self::blob::Blob;
@@ -87,7 +88,7 @@ pub fn methods() -> Methods {
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum WireError {
     #[error("cannot decode the message")]
-    Undecodable(#[source] postcard::Error),
+    Undecodable(#[source] DecodeError),
     #[error("{count} unexpected bytes follow the message")]
     Trailing { count: usize },
     #[error("the record of entry {index} is invalid")]
@@ -113,7 +114,7 @@ pub(crate) fn encode_large<T: Serialize>(message: &T, payloads: usize, payload_b
 }
 
 fn encode_sized<T: Serialize>(message: &T, capacity: usize) -> Bytes {
-    postcard::to_extend(message, Vec::with_capacity(capacity))
+    postcard::serialize_with_flavor(message, Vec::with_capacity(capacity))
         .expect("messages are plain data, which always encodes")
         .into()
 }

@@ -132,6 +132,16 @@ fn needed_at_turnout(results: &ProposalResults, requirement: Requirement) -> Opt
     })
 }
 
+/// Says whether a result is final. Returns `None` while voting is open, and if the node says nothing about it.
+pub fn finality(results: &ProposalResults, show: impl FnOnce(aegis_answers::Time) -> Text) -> Option<Text> {
+    results.outcome.as_ref()?;
+    match results.final_at {
+        _ if results.is_final => Some(t!("result-is-final")),
+        Some(until) => Some(t!("result-not-final-until", until = show(until))),
+        None => results.pending.then(|| t!("result-not-final-yet")),
+    }
+}
+
 /// Says why the outcome is not the one that the votes alone give, if it is not.
 pub fn overruled(results: &ProposalResults) -> Option<Text> {
     let outcome = results.outcome.as_ref().and_then(Extensible::known);

@@ -5,6 +5,7 @@
 
 pub(crate) mod decision;
 mod requirement;
+mod verdict;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -17,7 +18,7 @@ use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_language::Text;
 use aegis_ledger::{
     Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo, ProposalSettings, Requirement,
-    SafeguardEdition, SupportFigures, is_secret_tally_version,
+    SafeguardEdition, SpaceId, SupportFigures, is_secret_tally_version,
 };
 use aegis_verify::ProvenBundle;
 use serde::Deserialize;
@@ -48,6 +49,8 @@ pub struct DecisionTexts {
     rule: Option<NamedRule>,
     /// The motion, if the document is an amendment of one.
     motion: Option<ProposalNo>,
+    /// `None` for `default`.
+    space: Option<SpaceId>,
     labels: OptionLabels,
     /// `None` if the result names no option as elected or tied.
     election: Option<ElectionOutcome>,
@@ -223,6 +226,7 @@ impl DecisionTexts {
             sentences: Vec::new(),
             lacking_support: FullResult::lacking_support_in(result),
             rule: parsed.as_ref().and_then(Document::rule),
+            space: parsed.as_ref().and_then(|it| it.space.clone()),
             motion: parsed
                 .and_then(|it| ProposalSettings::read(it.settings.as_deref(), Level::LATEST).ok()?.links.motion()),
         })

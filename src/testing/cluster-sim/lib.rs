@@ -35,4 +35,5 @@ mod review;
 pub mod rotation;
 pub mod run;
 pub mod trace;
+mod verdicts;
 pub mod world;

@@ -23,7 +23,7 @@ pub const BUSY: (u8, u8) = (3, 0);
 pub type LogId = (u64, u64);
 
 pub fn encode(message: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(message).unwrap()
+    postcard::to_vec(message).unwrap()
 }
 
 /// An entry as it is in the log.

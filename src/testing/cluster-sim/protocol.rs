@@ -121,7 +121,7 @@ mod in_one_piece {
 pub fn send(mut to: impl Write, message: &impl Serialize) -> io::Result<()> {
     let mut bytes = Vec::with_capacity(512);
     bytes.extend_from_slice(&[0; 4]);
-    postcard::to_io(message, &mut bytes).map_err(io::Error::other)?;
+    postcard::to_extend(message, &mut bytes).map_err(io::Error::other)?;
     let length = u32::try_from(bytes.len() - 4).map_err(io::Error::other)?;
     bytes[..4].copy_from_slice(&length.to_le_bytes());
     to.write_all(&bytes)

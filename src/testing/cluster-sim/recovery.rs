@@ -57,6 +57,7 @@ pub(crate) fn correct_false_time(cluster: &mut Cluster) {
         let votes = report["started_again"].as_array().unwrap().iter();
         let proposals = votes.map(|it| it["proposal_id"].as_str().unwrap().to_owned());
         cluster.invariants.clients.started_again.extend(proposals);
+        cluster.invariants.has_corrected_time = true;
     }
 }
 

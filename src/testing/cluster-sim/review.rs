@@ -18,9 +18,9 @@ use crate::founding::FOUNDING;
 use crate::invariants::{ClientHistory, Invariant, Signatures};
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
 use crate::plan::Plan;
-use crate::recovery;
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
+use crate::{recovery, verdicts};
 
 /// A ballot is protected if it was sent this long before the end of its vote, in a calm time.
 const HELD_AFTER_MS: u64 = 5_000;
@@ -88,6 +88,7 @@ impl Review<'_> {
         check_proposals(cluster, self);
         check_audit_logs(cluster);
         verify_exports(cluster, self.founding.is_some());
+        verdicts::review(cluster, self.founding.as_ref());
     }
 
     fn recovers(&mut self, cluster: &mut Cluster) -> Result<(), String> {
@@ -198,7 +199,7 @@ fn verify_ballot_proofs(cluster: &mut Cluster, proposal: &str, statements: &[Sta
 fn verify_exports(cluster: &mut Cluster, is_founded: bool) {
     let founding = if is_founded { format!(" --accept-founding {FOUNDING}") } else { String::new() };
     for space in cluster.list("/spaces", "spaces") {
-        let name = text(&space["name"]);
+        let name = text(&space["space"]);
         for line in [
             format!("space export {name} --dir reviewed-{name}"),
             format!("verify --genesis c/genesis.json --export reviewed-{name}{founding}"),

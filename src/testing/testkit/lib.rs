@@ -20,6 +20,7 @@ pub mod scene_meeting;
 mod statements;
 mod tables;
 pub mod tools;
+pub mod verdicts;
 mod world;
 
 pub use genesis::{genesis_document, genesis_with};

@@ -46,7 +46,7 @@ impl Recorder {
 impl Drop for Recorder {
     fn drop(&mut self) {
         if self.bytes <= LOG_BYTES_MAX {
-            let bytes = postcard::to_allocvec(&self.recorded).unwrap();
+            let bytes = postcard::to_vec(&self.recorded).unwrap();
             std::fs::write(self.folder.join(Digest::of(&bytes).to_string()), bytes).unwrap();
         }
     }

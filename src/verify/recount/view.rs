@@ -71,6 +71,7 @@ pub(crate) fn at_closing(
         is_second: head.terms.as_ref().is_some_and(|terms| terms.is_second),
         is_verified: false,
         implemented_from: None,
+        appeals_from: None,
         given_keys: None,
         passing_since: None,
         signer_use: None,

@@ -28,7 +28,7 @@ const sees = (page, text) => page.getByText(text).first().waitFor({ timeout: 60_
 // The page of a meeting reloads itself when the meeting goes on, which can interrupt a visit.
 const visit = (page, url) => page.goto(url).catch((error) => {
   if (!/interrupted by another navigation|ERR_ABORTED/.test(error.message)) throw error;
-  return page.goto(url);
+  return visit(page, url);
 });
 async function pick(page, legend, n) {
   const picker = page.getByRole('group', { name: legend, exact: true });

@@ -74,23 +74,13 @@ impl Dev {
     }
 }
 
-/// Runs Node.js with the flag that enables WebSocket in versions 20 and 21.
-fn node() -> Command {
-    let flag = "--experimental-websocket";
-    let asked = format!("process.exit(process.allowedNodeEnvironmentFlags.has('{flag}') ? 0 : 1)");
-    let knows = Command::new("node").args(["-e", &asked]).status().unwrap().success();
-    let mut node = Command::new("node");
-    node.args(knows.then_some(flag));
-    node
-}
-
 #[tokio::test]
 async fn the_examples_in_three_languages_decide_a_proposal() {
     let folder = tempfile::tempdir().unwrap();
     let mut dev = Dev::start();
     let seen = folder.path().join("events");
     let _follower = Running(
-        node()
+        Command::new("node")
             .arg(example("ws.mjs"))
             .args([dev.text("events"), "0.0"])
             .stdout(File::create(&seen).unwrap())

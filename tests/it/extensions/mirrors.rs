@@ -211,6 +211,11 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     check_page(&first, "/mirror", &["5 recounted"]).await;
     let from_mirror = ["--endpoint", &first.url, "proposals", "certificate", &ranked];
     assert_eq!(aegis_ok(&from_mirror), four.ok(&from_mirror[2..]));
+    let verdict = format!("{API}/proposals/{forgotten}/verdict");
+    eventually("the mirror has the verdict", async || get(&first, &verdict).await.error_for_status().ok()).await;
+    let from_mirror = ["--endpoint", &first.url, "proposal", "verdict", &forgotten];
+    assert_eq!(aegis_ok(&from_mirror), four.ok(&from_mirror[2..]));
+    check_page(&first, &format!("/{forgotten}"), &["This result is final."]).await;
 
     // Neighbours spare the cluster.
     let downloads = json!({"from_source": 0, "from_neighbours": RECOUNTED});
@@ -273,6 +278,12 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     sync(&second, &[], 4);
     assert_eq!(sync(&fifth, &[], 0)["closings"], recounted(&first, 6).await["closings"]);
     verify_bundles(&fifth, &genesis, 6);
+    let saved = four.path("erased.verdict");
+    let verdict = format!("{API}/proposals/{erased}/verdict");
+    let file = eventually("the mirror has the verdict", async || get(&first, &verdict).await.error_for_status().ok());
+    std::fs::write(&saved, file.await.text().await.unwrap()).unwrap();
+    assert!(aegis_ok(&["verify", &saved, "--genesis", &genesis]).contains("is final: yes"));
+    assert!(!std::fs::read_to_string(&saved).unwrap().contains(ERASED));
 
     // The backup lacks the erasure, the change of the committee and the last decision.
     four.restore(&snapshot, &keys);

@@ -77,7 +77,7 @@ async fn a_companys_proxy_is_used() {
     let proxy = proxy_to((cluster.ip(1), 8003).into()).await;
     let authority = data.join("ca.pem").to_str().unwrap().to_owned();
     let through = |command: &mut Command| {
-        command.env("HTTPS_PROXY", &proxy).env("NODE_EXTRA_CA_CERTS", &authority);
+        command.env("HTTPS_PROXY", &proxy).env("NODE_USE_ENV_PROXY", "1").env("NODE_EXTRA_CA_CERTS", &authority);
     };
     let endpoint = format!("https://{NAME}:8003");
     let reached = format!("reached {}\n", status["cluster_id"].as_str().unwrap());

@@ -279,8 +279,11 @@ changes proposal appeal create "$P" unfair
 become_administrator
 changes proposal appeal review "$P" fair
 changes proposal appeal hear "$P" heard
-changes proposal appeal decide "$P" fair
-reaches "$P" implementation
+changes proposal appeal decide "$P" unfair --revote
+vote "$P" for 1 2
+delivers proposal verdict "$P" --wait
+shows proposal verdict "$P" --out verdict
+shows verify verdict
 changes proposal execute "$P"
 changes proposal confirm-outcome "$P"
 changes proposal confirm-outcome "$P" --answer against

@@ -20,7 +20,7 @@ pub fn run(command: &mut Command) -> String {
 
 /// The compiler of TypeScript.
 fn tsc() -> Command {
-    let mut tsc = Command::new(project("tests/clients/node_modules/.bin/tsc"));
+    let mut tsc = Command::new(project("tests/clients/node_modules/typescript-7/bin/tsc"));
     tsc.arg("--skipDefaultLibCheck");
     tsc
 }

@@ -67,6 +67,7 @@ pub struct TestNode {
     signatures: Signatures,
     agent_changes: Arc<AgentChanges>,
     events: watch::Sender<u64>,
+    applied: watch::Sender<()>,
     pub draft_cluster: Arc<LoneNode>,
     drafting: Arc<Drafting>,
 }
@@ -146,6 +147,7 @@ impl TestNode {
             rows_read: Arc::default(),
             gate: Semaphore::new(Semaphore::MAX_PERMITS),
             events: watch::Sender::new(0),
+            applied: watch::Sender::new(()),
         })
     }
 
@@ -164,6 +166,7 @@ impl TestNode {
         let events = query::core(&state.tables).unwrap().events;
         drop(state);
         self.events.send_replace(events);
+        self.applied.send_replace(());
         applied.answer
     }
 
@@ -330,6 +333,10 @@ impl Backend for TestNode {
 
     fn event_count(&self) -> watch::Receiver<u64> {
         self.events.subscribe()
+    }
+
+    fn verdict_heads(&self) -> watch::Receiver<()> {
+        self.applied.subscribe()
     }
 
     fn drafting(&self) -> &Arc<Drafting> {

@@ -56,6 +56,10 @@ impl<'c> PrintedChecks<'c> {
         Self { is_silent: true, ..Self::new(console) }
     }
 
+    pub(super) fn silenced(&mut self) -> PrintedChecks<'_> {
+        PrintedChecks::silent(self.console)
+    }
+
     pub(super) fn print(&mut self, check: Check) {
         let check = match &self.within {
             Some(file) => check.within(file),
@@ -102,7 +106,11 @@ impl<'c> PrintedChecks<'c> {
 
     /// Ends a successful verification. People see `text`, and programs get `found` next to the checks.
     pub(super) fn finish(self, found: impl Serialize, text: impl fmt::Display) -> Result<(), Failure> {
-        self.console.line(format_args!("\n{text}"));
+        if self.is_silent {
+            return Ok(());
+        }
+        let gap = if self.made.is_empty() { "" } else { "\n" };
+        self.console.line(format_args!("{gap}{text}"));
         self.console.json(&VerificationJson {
             valid: true,
             fault: None,

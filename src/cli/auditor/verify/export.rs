@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest, VOTES, of_closing,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest, VERDICT, VOTES, of_closing,
     of_proposal,
 };
 use aegis_answers::results::Decision;
@@ -13,11 +13,11 @@ use aegis_answers::votes::VoteEntry;
 use aegis_client::trusted;
 use aegis_crypto::Digest;
 use aegis_ledger::{Genesis, Name, Statement};
-use aegis_verify::{Check, Epochs};
+use aegis_verify::{Check, Epochs, ProvenVerdict, VerdictTrust};
 use serde::Serialize;
 
-use super::check_checkpoint;
 use super::checks::PrintedChecks;
+use super::{check_checkpoint, verdict};
 use crate::auditor::export::ballots::check_ballot;
 use crate::auditor::export::folder::ExportFolder;
 use crate::auditor::export::proofs::{ExportTrust, certified, check_listed, invalid};
@@ -89,6 +89,10 @@ fn check(
     let only_certified = proven.len() - recounted;
     holds(printed, format_args!("bundles: {recounted} give their certified results, and belong to the space"));
 
+    let verdicts = check_verdicts(folder, &manifest, &trust)?;
+    if verdicts > 0 {
+        holds(printed, format_args!("verdicts: {verdicts} are signed by the committee, and belong to the space"));
+    }
     let (signed, unchecked) = check_ballots(folder, &manifest, &trust.genesis)?;
     if signed > 0 {
         holds(printed, format_args!("ballots outside of bundles: {signed} have valid signatures"));
@@ -135,6 +139,21 @@ fn check(
         unproven,
         ballots_roots,
     })
+}
+
+/// Returns the number of verdicts that a committee has signed.
+fn check_verdicts(folder: ExportFolder<'_>, manifest: &Manifest, trust: &ExportTrust) -> Result<usize, Failure> {
+    let (genesis, mut signed) = (&trust.genesis, 0);
+    let roots = VerdictTrust { genesis, foundings: &trust.foundings, accepts_uncertified: true };
+    for name in manifest.0.keys().filter(|name| name.ends_with(VERDICT)) {
+        let (path, file) = (folder.path(name), folder.read(name)?);
+        let proven = ProvenVerdict::verify(&file, roots).map_err(|fault| verdict::failure(&path, genesis, fault))?;
+        if proven.verdict().space != trust.space || *name != of_proposal(proven.verdict().proposal, VERDICT) {
+            return Err(invalid(&path, "is the verdict of another proposal"));
+        }
+        signed += usize::from(proven.signed_by().is_some());
+    }
+    Ok(signed)
 }
 
 /// Returns the numbers of listed ballots with and without a key.

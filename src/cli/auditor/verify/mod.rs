@@ -1,6 +1,6 @@
-//! `aegis verify`: verifies certificates and bundles offline.
+//! `aegis verify`: verifies verdicts, certificates and bundles offline.
 //!
-//! A certificate proves that a quorum of the committee counted the ballots and got this result. A decision file adds
+//! A verdict proves how a proposal has ended for good. A certificate proves that a quorum of the committee counted the ballots and got this result. A decision file adds
 //! the texts whose digests are certified, which makes it readable. A bundle also contains the ballots, so they can be
 //! counted again. All that has to be trusted is the genesis document.
 
@@ -13,6 +13,7 @@ mod recount;
 #[cfg(test)]
 pub(crate) mod tests;
 mod text;
+mod verdict;
 
 use std::fs;
 use std::io::Read as _;
@@ -23,7 +24,7 @@ use aegis_crypto::{Certificate, Digest};
 use aegis_ledger::{Founding, Genesis, Name, SpaceId};
 use aegis_verify::{
     Anchor, CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule, EpochError, Epochs,
-    FormError, Pin, SignedCheckpoint, verify_checkpoint,
+    Expectation, FormError, Pin, SignedCheckpoint, verify_checkpoint,
 };
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Args};
@@ -41,12 +42,32 @@ const OTHER_PROOFS: [&str; 3] = ["fork", "export", "minutes"];
 
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
-    /// A certificate, a decision file or a bundle from `aegis proposal`; needs --genesis
+    /// A verdict, a certificate, a decision file or a bundle from `aegis proposal`; needs --genesis
     #[arg(
         required_unless_present_any = ["bundle", "fork", "export", "minutes"],
         conflicts_with = "bundle"
     )]
     file: Option<PathBuf>,
+    /// Succeed only if the file is a verdict of yes on exactly this content: a JSON object, or a file with one
+    ///
+    /// The members of `default` must have decided, unless --rule or the id of a --space names another group. A genuine file that says
+    /// something else ends with the exit code 6
+    #[arg(
+        long,
+        value_name = "JSON",
+        requires = "genesis",
+        conflicts_with_all = ["bundle", "fork", "export", "minutes", "cluster_id", "anchor", "with"]
+    )]
+    content: Option<String>,
+    /// With --content: the action that the proposal must have; by default none
+    #[arg(long, requires = "content", hide_short_help = true)]
+    action: Option<String>,
+    /// With --content: the target that the proposal must have; by default none
+    #[arg(long, requires = "content", hide_short_help = true)]
+    target: Option<String>,
+    /// Accept a verdict from a cluster without a committee, which anybody can forge
+    #[arg(long, hide_short_help = true, conflicts_with_all = ["bundle", "fork", "export", "minutes"])]
+    accept_uncertified: bool,
     /// The bundle that `aegis proposal bundle` has written. Its ballots are verified and counted again
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
@@ -81,14 +102,14 @@ pub(crate) struct VerifyArgs {
     /// Like --accept-founding, for the clusters of bodies
     #[arg(long, value_name = "FILE", requires = "with", hide_short_help = true)]
     with_founding: Vec<PathBuf>,
-    /// For a bundle: fail unless the bundle proves an approval that was given under this rule
+    /// For a bundle, or with --content: fail unless the file proves an approval that was given under this rule
     #[arg(long, value_name = "NAME", conflicts_with_all = OTHER_PROOFS)]
     rule: Option<Name>,
     /// With --rule: the version that the rule must have; by default any
     #[arg(long, value_name = "N", requires = "rule")]
     rule_version: Option<u32>,
-    /// With --rule: the id of the rule's space, which `aegis space show` prints; by default the space `default`
-    #[arg(long, value_name = "ID", requires = "rule", hide_short_help = true)]
+    /// For a bundle, with --rule: the id of the rule's space, which `aegis space show` prints; by default the space `default`
+    #[arg(long, value_name = "ID", requires = "rule", conflicts_with = "content", hide_short_help = true)]
     rule_space: Option<SpaceId>,
 }
 
@@ -102,6 +123,10 @@ impl VerifyArgs {
 
     const fn has_other_anchor(&self) -> bool {
         self.cluster_id.is_some() || self.anchor.is_some()
+    }
+
+    const fn needs_bundle(&self) -> bool {
+        self.has_other_anchor() || !self.with.is_empty()
     }
 
     fn files<'f>(&'f self, verified: &'f Path) -> VerifiedFiles<'f> {
@@ -184,6 +209,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
         return Err(Failure::say(Exit::Usage, "--cluster-id cannot be used with --genesis"));
     }
     let pinned = args.roots.genesis()?;
+    let expected = args.expectation(context.global.space.as_ref())?;
     let printed = PrintedChecks::new(&mut context.console);
     if let (Some(proof), Some(genesis)) = (&args.fork, &pinned) {
         return fork::verify(printed, args.files(proof), genesis, &args.roots);
@@ -196,23 +222,52 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
     }
     match (&args.file, &args.bundle) {
         (_, Some(bundle)) => verify_bundle(printed, args, bundle, pinned),
-        (Some(file), None) if pinned.is_some() || args.has_other_anchor() => verify_file(printed, args, file, pinned),
+        (Some(file), None) if pinned.is_some() || args.has_other_anchor() => {
+            verify_file(printed, args, file, pinned, expected)
+        }
         _ => Err(Failure::say(Exit::Usage, "--genesis is missing: name the genesis document, from someone you trust")),
     }
 }
 
-/// Verifies a certificate, a decision file or a bundle.
 fn verify_file(
-    printed: PrintedChecks<'_>,
+    mut printed: PrintedChecks<'_>,
     args: &VerifyArgs,
     path: &Path,
     pinned: Option<Genesis>,
+    expected: Option<Expectation>,
 ) -> Result<(), Failure> {
     let mut bytes = Vec::new();
     let read = trusted::open_bundle(path)?.read_to_end(&mut bytes);
     read.map_err(Failure::context(format!("cannot read {}", path.display())))?;
-    let needs_bundle = args.has_other_anchor() || args.rule.is_some() || !args.with.is_empty();
-    match (CertificateFile::parse(&bytes), pinned) {
+    let file = CertificateFile::parse(&bytes);
+    let is_verdict = matches!((&file, &expected), (Err(FormError::Verdict), _) | (Err(FormError::Json(_)), Some(_)));
+    match (&pinned, &expected) {
+        (Some(genesis), _) if is_verdict && !args.needs_bundle() => {
+            verdict::verify(printed, args, (path, &bytes), genesis, expected.as_ref())
+        }
+        (_, None) => verify_round(printed, args, (path, bytes), file, pinned),
+        (_, Some(_)) => {
+            let failure =
+                verify_round(printed.silenced(), args, (path, bytes), file, pinned).err().unwrap_or_else(|| {
+                    let what =
+                        "shows one round, and not how the proposal has ended; `aegis proposal verdict` gets that";
+                    Failure::say(Exit::OtherDecision, format_args!("{} {what}", path.display()))
+                });
+            Err(printed.fail(failure))
+        }
+    }
+}
+
+/// Verifies a certificate, a decision file or a bundle.
+fn verify_round(
+    printed: PrintedChecks<'_>,
+    args: &VerifyArgs,
+    (path, bytes): (&Path, Vec<u8>),
+    file: Result<CertificateFile, FormError>,
+    pinned: Option<Genesis>,
+) -> Result<(), Failure> {
+    let needs_bundle = args.needs_bundle() || (args.rule.is_some() && args.content.is_none());
+    match (file, pinned) {
         (Err(FormError::Bundle), pinned) if path.is_file() => {
             drop(bytes);
             verify_bundle(printed, args, path, pinned)

@@ -10,6 +10,7 @@ mod forks;
 mod judges;
 mod large;
 mod made;
+mod verdicts;
 
 use std::collections::BTreeMap;
 use std::io::Write as _;

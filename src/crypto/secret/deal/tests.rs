@@ -41,7 +41,7 @@ fn a_dealer_of_a_wrong_share_is_convicted() {
     // The complaint is about this deal only, and its proof is valid only as it is.
     let honest = altered(&seats, |_| ());
     assert_eq!(complaint.judge(setup, &honest), Verdict::FalseComplaint);
-    let bytes = postcard::to_stdvec(&complaint).unwrap();
+    let bytes = postcard::to_vec(&complaint).unwrap();
     for byte in 0..bytes.len() {
         let mut altered = bytes.clone();
         altered[byte] ^= 1 << (byte % 8);
@@ -113,7 +113,7 @@ fn an_ephemeral_point_cannot_be_copied() {
 fn an_altered_deal_is_refused() {
     let seats = Seats::new(4);
     let deal = altered(&seats, |_| ());
-    let bytes = postcard::to_stdvec(&deal).unwrap();
+    let bytes = postcard::to_vec(&deal).unwrap();
     for byte in 0..bytes.len() {
         let mut altered = bytes.clone();
         altered[byte] ^= 1 << (byte % 8);

@@ -118,7 +118,7 @@ fn a_replaced_ballot_does_not_count() {
     total.remove(&replaced).unwrap();
     total.add(&sums(key, ChoiceRule::ExactlyOne, 2, &ballots[2..])).unwrap();
     // The ledger stores sums in binary form.
-    let stored = postcard::to_stdvec(&total).unwrap();
+    let stored = postcard::to_vec(&total).unwrap();
     assert_eq!(stored.len(), 1 + 2 * 64);
     let total: Ciphertexts = postcard::from_bytes(&stored).unwrap();
     let partial = committee.partial_decryptions(&total);
@@ -172,7 +172,7 @@ fn false_partial_decryptions_are_found() {
     assert_eq!(honest.verify(&foreign, &sums, &vote()), refused);
 
     // The last byte is the highest of the response. Others make a number of the encoding invalid, or alter it.
-    let bytes = postcard::to_stdvec(honest).unwrap();
+    let bytes = postcard::to_vec(honest).unwrap();
     for byte in 0..bytes.len() {
         let mut altered = bytes.clone();
         altered[byte] ^= 1 << (byte % 8);

@@ -111,7 +111,7 @@ fn a_joint_key_has_one_text_and_one_binary_form() {
     let text = format!("\"{}\"", hex::encode(key.to_bytes()));
     assert_eq!(serde_json::to_string(&key).unwrap(), text);
     assert_eq!(serde_json::from_str::<JointKey>(&text).unwrap(), key);
-    assert_eq!(postcard::to_stdvec(&key).unwrap(), key.to_bytes());
+    assert_eq!(postcard::to_vec(&key).unwrap(), key.to_bytes());
     let json = serde_json::to_string(&record).unwrap();
     assert_eq!(serde_json::from_str::<KeyRecord>(&json).unwrap(), record);
 
@@ -136,9 +136,9 @@ fn the_messages_for_a_joint_key_are_stable() {
     let digest = |bytes: Result<Vec<u8>, _>| Digest::of(bytes.unwrap()).to_string();
     assert_eq!(
         [
-            digest(postcard::to_stdvec(&announcement)),
-            digest(postcard::to_stdvec(&deal)),
-            digest(postcard::to_stdvec(&complaint)),
+            digest(postcard::to_vec(&announcement)),
+            digest(postcard::to_vec(&deal)),
+            digest(postcard::to_vec(&complaint)),
         ],
         [
             "3ad90ae925210de911ca503eb593707f1ba09fe9144603c6ee6d066f95d7d5d0",

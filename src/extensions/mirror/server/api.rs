@@ -5,7 +5,7 @@ use aegis_answers::erasures::ErasureList;
 use aegis_answers::results::DecisionList;
 use aegis_crypto::Digest;
 use aegis_crypto::merkle::{consistency_proof, root_of};
-use aegis_ledger::ProposalNo;
+use aegis_ledger::{ProposalNo, VerdictFile};
 use axum::response::Response;
 use http::StatusCode;
 
@@ -52,6 +52,7 @@ impl CopyReader {
             DataRoute::Consistency { from, to } => self.consistency(from, to),
             DataRoute::OfProposal(no, round, file) => self.of_proposal(no, round, file),
             DataRoute::OfClosing { incarnation, ordinal, file } => self.of_closing(incarnation, ordinal, file),
+            DataRoute::Verdict(no) => self.verdict(no),
             DataRoute::Fork(id) => {
                 let proof = mirror.gossip.fork_file(&id);
                 let proof = proof.ok_or_else(|| not_found("not_found", "this mirror knows no such fork"))?;
@@ -148,6 +149,19 @@ impl CopyReader {
         let detail =
             || format!("this mirror has no such decision about {no}; it has only public ones that are certified");
         self.file(closing.ok_or_else(|| not_found("not_certified", detail()))?, file)
+    }
+
+    /// The file has the document only while the mirror may show it.
+    fn verdict(&self, no: ProposalNo) -> ReplyResult {
+        let mut closings = self.closings_of(no)?;
+        closings.retain(|closing| !matches!(closing.content, ClosingContent::Withdrawn));
+        let file = self.state.current.closings.verdicts.get(no.0)?.filter(|_| !closings.is_empty());
+        let file = file.ok_or_else(|| not_found("not_final", format!("this mirror has no verdict of {no}")))?;
+        let document = closings.into_iter().find_map(|closing| match closing.content {
+            ClosingContent::Recounted(stored) => Some(stored.result.document),
+            _ => None,
+        });
+        Ok(MirrorReply::json(Caching::Minute, &VerdictFile { document, ..file }))
     }
 
     /// Of a former incarnation, only certificates are served. No erasure in the cluster can reach its texts.

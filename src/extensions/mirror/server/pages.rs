@@ -1,7 +1,8 @@
 //! The pages for browsers.
 
+use aegis_crypto::Digest;
 use aegis_language::{Language, Text, ToText, t};
-use aegis_ledger::ProposalNo;
+use aegis_ledger::{ProposalNo, Verdict};
 use aegis_web::{ApiError, HtmlPage, MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing};
 use futures::executor::block_on;
 
@@ -52,7 +53,11 @@ impl CopyReader {
         let others: Vec<_> = closings.into_iter().map(|it| it.statement).collect();
         let (incarnation, ordinal) = (self.state.current.number, closing.statement.ordinal.0);
         let address = |file| paths::from_root(&paths::closing_file(incarnation, ordinal, file));
-        let page = shell.result(&closing, ["certificate", "bundle"].map(address), &others);
+        let file = self.state.current.closings.verdicts.get(no.0)?;
+        let verdict = file.map(|file| Verdict::parse(&file.verdict)).transpose().map_err(|error| internal(&error))?;
+        let this = (Some(Digest::of(closing.statement.to_canonical())), closing.statement.outcome);
+        let is_final = verdict.is_some_and(|verdict| (verdict.closing, verdict.outcome) == this);
+        let page = shell.result(&closing, ["certificate", "bundle"].map(address), &others, is_final);
         rendered(Caching::Minute, block_on(page))
     }
 }

@@ -41,6 +41,7 @@ pub(super) enum DataRoute {
     },
     /// The last closing of a proposal, or of one of its rounds.
     OfProposal(ProposalNo, Option<u32>, ClosingFile),
+    Verdict(ProposalNo),
     OfClosing {
         incarnation: u64,
         ordinal: u64,
@@ -145,6 +146,7 @@ fn api_route(path: &str, parameters: &Parameters<'_>) -> Result<Option<DataRoute
         ["", "audit", "consistency"] => {
             Some(DataRoute::Consistency { from: parameters.get("from")?.ok_or("from")?, to: parameters.get("to")? })
         }
+        ["", "proposals", id, "verdict"] => id.parse().ok().map(DataRoute::Verdict),
         ["", "proposals", id, name] => {
             let round = parameters.get("round")?;
             let found = id.parse().ok().zip(file(name));
@@ -193,6 +195,7 @@ mod tests {
             (consistency(), DataRoute::InvalidQuery("from")),
             (results::BUNDLE.of(no).with("round", 2), DataRoute::OfProposal(no, Some(2), file)),
             (results::CERTIFICATE.of(no), DataRoute::OfProposal(no, None, ClosingFile::Certificate)),
+            (results::VERDICT.of(no), DataRoute::Verdict(no)),
             (paths::closing_file(3, 4, "bundle"), DataRoute::OfClosing { incarnation: 3, ordinal: 4, file }),
             (status::STATUS.target().unparsed(), DataRoute::Status),
             (node::STATUS.target().unparsed(), DataRoute::Unknown),

@@ -2,10 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use aegis_ledger::ProposalNo;
+use aegis_answers::Time;
+use aegis_ledger::{ProposalNo, VerdictFile};
 
 use super::disk::{self, FileResult, Incoming};
-use super::records::{ClosingContent, ClosingCounts, MirroredProposal, NO_TITLE, StoredClosing};
+use super::records::{ClosingContent, ClosingCounts, MirroredProposal, NO_TITLE, StoredClosing, WantedVerdict};
 use super::shelf::{Shelf, ShelfNumbers};
 
 #[derive(Clone, Debug)]
@@ -14,6 +15,9 @@ pub(crate) struct ClosingRecords {
     pub(crate) proposals: Shelf<MirroredProposal>,
     /// The closings that lack their bundle, or the check against the tree.
     pub(crate) queue: Shelf<()>,
+    /// The verdicts by proposal, without their documents.
+    pub(crate) verdicts: Shelf<VerdictFile>,
+    pub(crate) wanted_verdicts: Shelf<WantedVerdict>,
     counts: ClosingCounts,
 }
 
@@ -24,6 +28,8 @@ impl ClosingRecords {
             closings: Shelf::new(&root.join("closings"), incoming.clone()),
             proposals: Shelf::new(&root.join("proposals"), incoming.clone()),
             queue: Shelf::new(&root.join("queue"), incoming.clone()),
+            verdicts: Shelf::new(&root.join("verdicts"), incoming.clone()),
+            wanted_verdicts: Shelf::new(&root.join("wanted-verdicts"), incoming.clone()),
             counts: ClosingCounts::default(),
         };
         for ordinal in records.ascending()? {
@@ -68,6 +74,10 @@ impl ClosingRecords {
         proposal.closings.insert(ordinal);
         self.proposals.put(no.0, &proposal)?;
         self.queue.put(ordinal, &())?;
+        if let Some(statement) = closing.statement().filter(|it| it.voting.is_some()) {
+            let since = Time(statement.final_after).timestamp();
+            self.wanted_verdicts.put(no.0, &WantedVerdict { since, next: since })?;
+        }
         self.closings.put(ordinal, closing)?;
         *self.counts.of(&closing.content) += 1;
         Ok(())

@@ -124,6 +124,15 @@ impl MirroredProposal {
     }
 }
 
+/// A proposal whose verdict the mirror lacks.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct WantedVerdict {
+    /// The earliest time of the verdict.
+    pub(crate) since: Timestamp,
+    /// When the mirror asks for it next.
+    pub(crate) next: Timestamp,
+}
+
 /// How far a mirror has followed an incarnation.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct SyncPosition {

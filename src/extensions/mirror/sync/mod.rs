@@ -8,6 +8,7 @@
 //! | verify the checkpoint, and grow the tree to its root | `log` |
 //! | store the certificates of new closings, oldest first, which also shows new committees | `listing` |
 //! | fetch and recount their bundles | `bundles`, with `neighbours` and `intake` |
+//! | fetch and verify the verdicts of their proposals | `verdicts` |
 //!
 //! Only the source says what is public and what is erased, since no signature does. Neighbours deliver bytes that are
 //! verified against the source's certificates and checkpoints.
@@ -26,3 +27,4 @@ mod neighbours;
 mod restores;
 mod round;
 mod source;
+mod verdicts;

@@ -128,6 +128,7 @@ impl Follower {
         // By now, the checkpoint usually covers the newest closing.
         failed.keep(self.follow_log(servers))?;
         failed.keep(self.work_off_queue(servers))?;
+        failed.keep(self.fetch_verdicts(server))?;
         failed.keep(self.cosign(servers))?;
         self.find_lost()?;
         failed.finish()?;

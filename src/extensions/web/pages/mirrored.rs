@@ -164,6 +164,7 @@ struct MirrorResultPage<'p> {
     /// The address, the round and the outcome of the proposal's other closings.
     others: Vec<(String, u32, StateMark)>,
     is_replaced: bool,
+    is_final: bool,
 }
 
 struct RecountedTexts {
@@ -227,6 +228,7 @@ impl MirrorShell {
         closing: &MirroredClosing,
         [certificate, bundle]: [String; 2],
         others: &[Statement],
+        is_final: bool,
     ) -> Result<HtmlPage, ApiError> {
         let statement = &closing.statement;
         let (title, texts) = match &closing.proven {
@@ -251,6 +253,7 @@ impl MirrorShell {
             bundle,
             others: others.iter().map(other).collect(),
             is_replaced: others.iter().any(|it| it.ordinal > statement.ordinal),
+            is_final,
         };
         Ok(HtmlPage::without_script(self.language, 200, &page))
     }

@@ -2,8 +2,9 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::{self, VoteEntry};
-use aegis_language::{Text, t};
+use aegis_language::{Text, ToText as _, t};
 
+use aegis_explain::results::finality;
 use aegis_explain::series::series_text;
 use aegis_ledger::Status;
 use askama::Template;
@@ -33,6 +34,7 @@ struct ResultPage {
     closed_at: Option<Moment>,
     round: u32,
     headline: Headline,
+    finality: Option<Text>,
     /// `None` if voting never opened.
     count: Option<CountView>,
     description: Description,
@@ -79,6 +81,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         closed_at: proposal.state.closed_at.map(Moment::from),
         round: proposal.state.round,
         headline: Headline::new(&proposal, count.as_ref()).with(proof.certainty),
+        finality: results.and_then(|results| finality(results, |at| Moment::from(at).to_text())),
         count: count_view,
         description: Description::of(&proposal),
         signer_action: ActionView::of_decision(api, &proposal).await?,

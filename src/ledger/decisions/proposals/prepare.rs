@@ -106,6 +106,7 @@ impl Ledger {
             is_second: false,
             is_verified: false,
             implemented_from: None,
+            appeals_from: None,
             given_keys: None,
             passing_since: None,
             signer_use: for_signer.as_ref().map(|it| it.signer_use),

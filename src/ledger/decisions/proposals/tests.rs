@@ -82,6 +82,7 @@ impl ProposalWorld {
         }
         Self {
             ledger: Ledger {
+                verdicts: Default::default(),
                 certified_from: Ordinal(1),
                 trust: TrustRoot {
                     cluster_id: Digest::ZERO,

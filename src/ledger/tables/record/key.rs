@@ -145,6 +145,10 @@ pub fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
     prefixed(space.map_or("", SpaceId::as_str))
 }
 
+pub fn verdict(space: Option<&SpaceId>, place: u64) -> Vec<u8> {
+    [of_space(space), number(place)].concat()
+}
+
 /// The key of an author's window. It stays the same if only the tiers of the set or the length of its window change.
 pub(crate) fn tier_window(space: Option<&SpaceId>, set: &TierSet, author: &Principal) -> Vec<u8> {
     let rule = set.rule.as_ref().map_or("", Name::as_str);

@@ -190,6 +190,9 @@ pub struct ProposalRecord {
     /// `None` unless the proposal is about a signer.
     #[serde(skip)]
     pub signer_use: Option<SignerUse>,
+    /// The time at which a restore has begun the appeal window again.
+    #[serde(skip)]
+    pub appeals_from: Option<LedgerTime>,
 }
 
 /// The purpose of a proposal about a signer. The order of the variants is part of the stored format.
@@ -272,6 +275,7 @@ enum StoredProposal<P> {
     ),
     V7(P, Safeguards, Option<Box<FurtherFields>>),
     V8(P, Safeguards, Option<Box<FurtherFields>>, ElectorRights),
+    V9(P, Option<Safeguards>, Box<FurtherFields>, Option<ElectorRights>, LedgerTime),
 }
 
 /// The fields that the records of plain votes do not need.
@@ -294,10 +298,14 @@ impl Record for ProposalRecord {
         let (joint_key, meeting) = (frozen.and_then(|it| it.joint_key), frozen.and_then(|it| it.meeting));
         let counting = frozen.map(|it| it.counting).unwrap_or_default();
         let (later, &Self { given_keys, passing_since, signer_use, .. }) = (counting.later, self);
+        let further = FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting };
+        let safeguards = frozen.and_then(|it| it.safeguards.clone());
         let stored = match (joint_key, given_keys) {
-            _ if let Some(safeguards) = frozen.and_then(|it| it.safeguards.clone()) => {
-                let further =
-                    FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting };
+            _ if let Some(from) = self.appeals_from => {
+                let rights = safeguards.as_ref().and_then(|it| it.rights.clone());
+                StoredProposal::V9(self, safeguards, Box::new(further), rights, from)
+            }
+            _ if let Some(safeguards) = safeguards => {
                 let further = (further != FurtherFields::default()).then(|| Box::new(further));
                 match safeguards.rights.clone() {
                     None => StoredProposal::V7(self, safeguards, further),
@@ -343,6 +351,11 @@ impl Record for ProposalRecord {
             StoredProposal::V8(record, safeguards, further, rights) => {
                 (record, Some(Safeguards { rights: Some(rights), ..safeguards }), further.map_or(none, |it| *it))
             }
+            StoredProposal::V9(record, safeguards, further, rights, from) => (
+                Self { appeals_from: Some(from), ..record },
+                safeguards.map(|it| Safeguards { rights, ..it }),
+                *further,
+            ),
         };
         let FurtherFields { joint_key, given_keys, counting, later, passing_since, signer_use, meeting } = further;
         if let Some(frozen) = &mut record.frozen {

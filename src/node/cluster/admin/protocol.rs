@@ -128,5 +128,5 @@ pub(super) enum AdminResponse {
 }
 
 pub(super) fn encode<T: Serialize>(message: &T) -> Bytes {
-    postcard::to_allocvec(message).expect("commands are plain data, which always encodes").into()
+    postcard::to_vec(message).expect("commands are plain data, which always encodes").into()
 }

@@ -61,7 +61,7 @@ pub(crate) struct LevelReport {
 }
 
 pub(super) fn encode<T: Serialize>(message: &T) -> Bytes {
-    postcard::to_allocvec(message).expect("messages about the level are plain data, which always encodes").into()
+    postcard::to_vec(message).expect("messages about the level are plain data, which always encodes").into()
 }
 
 #[cfg(test)]

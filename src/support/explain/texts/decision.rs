@@ -67,15 +67,18 @@ impl Explanation {
         explanation.put_times(statement);
         let closing = closing(statement);
         explanation.put("proposal", format_args!("{}, {closing}", statement.proposal));
+        if let Some(space) = &texts.space {
+            explanation.put("space", space);
+        }
         explanation.put_consequences(statement);
         explanation
     }
 
-    const fn titled(title: String) -> Self {
+    pub(super) const fn titled(title: String) -> Self {
         Self { title, rows: Vec::new() }
     }
 
-    fn put(&mut self, name: &'static str, value: impl Display) {
+    pub(super) fn put(&mut self, name: &'static str, value: impl Display) {
         self.rows.push(Row { name, value: value.to_string(), reason: None });
     }
 
@@ -94,7 +97,7 @@ impl Explanation {
     fn put_times(&mut self, statement: &Statement) {
         self.put("closed", statement.closed_at.rfc3339());
         let last = statement.final_after.rfc3339();
-        self.put("final", format_args!("after {last}"));
+        self.put("final", format_args!("not before {last}; only the verdict shows how the proposal has ended"));
     }
 
     /// Adds the consequences of the closing: it can replace an earlier closing, start a new round or appoint a new

@@ -2845,6 +2845,9 @@ result-closed = أُغلق في { $at }.
 result-why = السبب
 result-your-vote = صوتك
 result-voted-you = صوّت عنك العضو { $delegate }: { $answer }
+result-is-final = هذه النتيجة نهائية.
+result-not-final-until = لا تصبح هذه النتيجة نهائية قبل { $until }.
+result-not-final-yet = هذه النتيجة ليست نهائية بعد.
 result-print-result = طباعة هذه النتيجة
 
 ## rules

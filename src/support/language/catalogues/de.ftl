@@ -2510,6 +2510,9 @@ result-closed = Beendet am { $at }.
 result-why = Begründung
 result-your-vote = Ihre Stimme
 result-voted-you = { $delegate } hat in Ihrem Namen abgestimmt: { $answer }
+result-is-final = Dieses Ergebnis ist endgültig.
+result-not-final-until = Dieses Ergebnis ist frühestens am { $until } endgültig.
+result-not-final-yet = Dieses Ergebnis ist noch nicht endgültig.
 result-print-result = Ergebnis drucken
 
 ## rules

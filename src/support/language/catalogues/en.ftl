@@ -2505,6 +2505,9 @@ result-closed = Closed { $at }.
 result-why = Why
 result-your-vote = Your vote
 result-voted-you = { $delegate } voted for you: { $answer }
+result-is-final = This result is final.
+result-not-final-until = This result is not final until { $until }.
+result-not-final-yet = This result is not final yet.
 result-print-result = Print this result
 
 ## rules

@@ -2534,6 +2534,9 @@ result-closed = Cerrada el { $at }.
 result-why = Por qué
 result-your-vote = Su voto
 result-voted-you = { $delegate } votó en nombre de usted: { $answer }
+result-is-final = Este resultado es definitivo.
+result-not-final-until = Este resultado no es definitivo hasta el { $until }.
+result-not-final-yet = Este resultado aún no es definitivo.
 result-print-result = Imprimir este resultado
 
 ## rules

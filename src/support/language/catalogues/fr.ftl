@@ -2540,6 +2540,9 @@ result-closed = Vote clos le { $at }.
 result-why = Pourquoi
 result-your-vote = Votre vote
 result-voted-you = { $delegate } a voté en votre nom : { $answer }
+result-is-final = Ce résultat est définitif.
+result-not-final-until = Ce résultat ne sera pas définitif avant le { $until }.
+result-not-final-yet = Ce résultat n’est pas encore définitif.
 result-print-result = Imprimer ce résultat
 
 ## rules

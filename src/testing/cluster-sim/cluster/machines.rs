@@ -156,7 +156,7 @@ impl Cluster {
     }
 
     pub(crate) fn send_order(&mut self, host: Host, order: &impl Serialize) -> Option<Exchange> {
-        let order = postcard::to_allocvec(order).unwrap();
+        let order = postcard::to_vec(order).unwrap();
         let exchange = self.world.request(OPERATOR, address(host, order::PORT), &order)?;
         self.world.end_request(&exchange);
         Some(exchange)

@@ -13,7 +13,8 @@ use crate::system;
 
 /// The usual lines without those of requests, and the lines on which the invariants are checked.
 const FILTER: &str = "info,openraft=error,aegis::http=warn,aegis_raft::applier=trace,\
-                      aegis_committee::validator=trace,aegis_committee::disk=trace,aegis::comparison::hashing=debug";
+                      aegis_committee::validator=trace,aegis_committee::disk=trace,aegis_committee::verdicts=trace,\
+                      aegis::comparison::hashing=debug";
 
 /// `RUST_LOG` adds to the filter.
 pub(crate) fn report() -> Result<()> {

@@ -28,6 +28,6 @@ impl Orders {
 
 impl Reply {
     pub(crate) async fn send(mut self, answer: impl Serialize) -> Result<()> {
-        Ok(self.0.write_all(&postcard::to_allocvec(&answer)?).await?)
+        Ok(self.0.write_all(&postcard::to_vec(&answer)?).await?)
     }
 }

@@ -6,6 +6,7 @@
 mod clients;
 mod log;
 mod signatures;
+mod verdicts;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,6 +15,7 @@ use std::fmt;
 pub use self::clients::ClientHistory;
 use self::log::LogHistory;
 pub use self::signatures::Signatures;
+use self::verdicts::SignedHeads;
 use crate::fact::{Fact, LogLine};
 use crate::world::Host;
 
@@ -24,7 +26,7 @@ thread_local! {
     static TESTED: RefCell<BTreeMap<Invariant, u64>> = RefCell::default();
 }
 
-/// Raft trusts its voters. So the first four and the last two apply only until a voter tells a lie that can fork the log,
+/// Raft trusts its voters. So 1 to 4, 13 and 14 apply only until a voter tells a lie that can fork the log,
 /// except that no node skips an entry, and that a write which an honest node has applied is kept, or named by a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Invariant {
@@ -42,6 +44,7 @@ pub enum Invariant {
     Durable,
     UsedOnce,
     NoGap,
+    OneVerdict,
 }
 
 impl fmt::Display for Invariant {
@@ -63,13 +66,14 @@ impl fmt::Display for Invariant {
             Self::Durable => "a vote is on disk before it counts",
             Self::UsedOnce => "an approval is used once",
             Self::NoGap => "a client gets every event, once and in order",
+            Self::OneVerdict => "a proposal that has ended gets one verdict, the right one, and not before its time",
         };
         write!(f, "invariant {} ({sentence})", *self as u8)
     }
 }
 
 impl Invariant {
-    pub const COUNT: usize = Self::NoGap as usize;
+    pub const COUNT: usize = Self::OneVerdict as usize;
 
     /// Returns how often this thread has tested each invariant since the last call.
     pub fn take_counts() -> BTreeMap<Self, u64> {
@@ -101,6 +105,9 @@ pub struct Invariants {
     log: LogHistory,
     pub clients: ClientHistory,
     pub signatures: Signatures,
+    pub(crate) heads: SignedHeads,
+    /// True once the operator has set ledger time back.
+    pub(crate) has_corrected_time: bool,
 }
 
 impl Invariants {
@@ -155,6 +162,9 @@ impl Invariants {
             self.log.check(host, line);
         }
         self.signatures.check(host, is_honest, clock_ms, line);
+        if is_honest {
+            self.heads.check(host, clock_ms, line);
+        }
         self.clients.note_applied(host, line);
         self.check_gaps(host, line);
         self.check_health(host, line);

@@ -13,7 +13,7 @@ use aegis_simulation::run::Run;
 use aegis_simulation::world::disk;
 
 use crate::seeds::calm_plan;
-use crate::support::{WITNESS, begun, seconds};
+use crate::support::{WITNESS, begun, minutes, seconds};
 
 /// Returns the message of the first failure, or `None` if there is none. The cluster outlives the panic, so that it
 /// prints nothing.
@@ -140,6 +140,26 @@ fn a_lost_safety_record() {
         cluster.certificate(1, &terms.proposal);
     });
     assert_names(found, Invariant::OneSignature);
+}
+
+/// All seats go back to copies from before a verdict, which the ledger then gives again at another time.
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn a_head_of_verdicts_that_a_seat_forgets() {
+    let found = failure(begun(Cluster::with_committee()), |cluster| {
+        let proposal = cluster.decide(1, "Roof");
+        cluster.certified(1, &proposal);
+        cluster.settled();
+        (1..=WITNESS).for_each(|id| cluster.copy_folder(id));
+        cluster.skip(minutes(5 * 24 * 60));
+        cluster.get(1, &format!("/proposals/{proposal}/verdict?wait=30s")).is(200);
+        (1..=WITNESS).for_each(|id| cluster.kill(id));
+        (1..=WITNESS).for_each(|id| cluster.set_back_secretly(id));
+        cluster.skip(minutes(1));
+        cluster.start_all();
+        cluster.run_for(seconds(30));
+    });
+    assert_names(found, Invariant::OneVerdict);
 }
 
 /// Nodes 2 and 4 have the true tables, and the liar has given node 3 its own.

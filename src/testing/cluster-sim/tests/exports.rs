@@ -5,7 +5,7 @@ use std::fs;
 use std::ops::ControlFlow;
 
 use aegis_crypto::{Digest, SecretKey};
-use aegis_ledger::{Archive as _, BallotRecord, Record as _, ScanOrder, Table};
+use aegis_ledger::{Archive as _, BallotRecord, Record as _, ScanOrder, Table, VerdictRecord};
 use aegis_simulation::cluster::Cluster;
 use aegis_testkit::files::files_with;
 
@@ -43,6 +43,7 @@ fn copies(table: Table, value: &[u8]) -> Vec<String> {
         Table::Electorates | Table::SharedElectorates | Table::ElectorateParts => {
             [".ann", ".bob", ".absent"].map(str::to_owned).into()
         }
+        Table::Verdicts => vec![serde_json::to_string(&VerdictRecord::decode(value).unwrap().0).unwrap()],
         Table::Proposals | Table::Closings | Table::Tallies | Table::Rounds => {
             vec!["Roof".to_owned(), "approved".to_owned()]
         }
@@ -56,6 +57,9 @@ fn copies(table: Table, value: &[u8]) -> Vec<String> {
         | Table::Requests
         | Table::RequestExpiry
         | Table::BallotRetention
+        | Table::VerdictLogs
+        | Table::VerdictSubtrees
+        | Table::SignedHeads
         | Table::Open => Vec::new(),
         _ => panic!("a deletion removes rows of {table:?}: does an export have them?"),
     }
@@ -95,7 +99,9 @@ fn an_export_has_what_a_deletion_removes() {
         let phone = SecretKey::from_pem(&cluster.read("phone.pem")).unwrap();
         let phone = serde_json::json!(aegis_crypto::Jwk::from(phone.public()));
         assert!(is_exported(cluster, "out", phone["x"].as_str().unwrap()));
-        cluster.cli_ok(VERIFY);
+        assert!(cluster.cli_ok(VERIFY).contains("verdicts: 1 are signed") || cluster.ids().len() == 1);
+        let verdict = "verify out/proposals/prop_1/verdict.json --genesis c/genesis.json --accept-uncertified";
+        assert!(cluster.cli_ok(verdict).contains("prop_1 is final: yes, by the members"));
 
         let before = rows(cluster);
         for (order, removed) in

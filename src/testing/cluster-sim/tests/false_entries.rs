@@ -58,7 +58,7 @@ fn commands(cluster: &mut Cluster, terms: &BallotTerms) -> Vec<Command> {
         Command::RaiseLevel { to: Level::LATEST },
         OTHER_RESTORE,
     ];
-    let kind = |command: &Command| postcard::to_allocvec(command).unwrap()[0];
+    let kind = |command: &Command| postcard::to_vec(command).unwrap()[0];
     let written: BTreeSet<_> = commands.iter().map(kind).collect();
     let with_zeros = |kind| postcard::from_bytes::<Command>(&[&[kind][..], &[0; 4_096]].concat()).ok();
     commands.extend((0..128).filter(|kind| !written.contains(kind)).filter_map(with_zeros));

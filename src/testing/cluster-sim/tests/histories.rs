@@ -63,7 +63,7 @@ impl Fork {
         with_store(cluster, 1, |store| {
             let applied = store.read_applied().unwrap().unwrap();
             let ((version, term), _) = postcard::take_from_bytes::<(u8, u64)>(&applied.bytes).unwrap();
-            let id = postcard::to_allocvec(&(version, term, applied.index)).unwrap();
+            let id = postcard::to_vec(&(version, term, applied.index)).unwrap();
             store.purge(applied.index, id.into()).unwrap();
         });
         cluster.start(1);

@@ -33,5 +33,6 @@ mod silent_seats;
 mod slow;
 mod snapshots;
 mod support;
+mod verdicts;
 mod witnesses;
 mod words;

@@ -58,7 +58,7 @@ impl Signed {
         let proven = self.prepares.iter().filter(|((view, _), seats)| allows(*view) && seats.len() >= 2);
         let (view, statement) = *random.pick(&Vec::from_iter(proven.map(|(it, _)| *it)))?;
         let proposal = self.forge.propose(view, CLOSING, &Value::new(statement, b"").unwrap());
-        let bytes = postcard::to_allocvec(&(proposal, Vec::<(SeatNo, Signature)>::new())).unwrap();
+        let bytes = postcard::to_vec(&(proposal, Vec::<(SeatNo, Signature)>::new())).unwrap();
         Some(postcard::from_bytes(&bytes).unwrap())
     }
 

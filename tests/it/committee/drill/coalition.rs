@@ -52,7 +52,7 @@ async fn two_of_seven_cannot_decide_for_the_group() {
         "--type emergency_action --category emergency --action terminate --target a3 --period 15s",
         &["for", "for"],
     );
-    assert_eq!((&removal["outcome"], &removal["lacking_support"]["needed"]), (&"no_quorum".into(), &4.into()));
+    assert_eq!((&removal["outcome"], &removal["lacking_support"]["needed"]), (&"no_quorum".into(), &7.into()));
 
     let choice = group.attempt(
         "They ask only when to pay themselves, so the others can only abstain.",

@@ -119,6 +119,9 @@ pub fn first_time_after(archive: &dyn Archive, index: LogIndex) -> Result<Option
 /// end of its appeal window and of its delay. Other signatures start with the certificate, and wait for nothing.
 pub fn signable_from(archive: &dyn Archive, signature: SignatureId) -> Result<LedgerTime, ArchiveError> {
     let record = ProposalRecord::read(archive, signature.proposal)?;
-    let record = record.filter(|record| !signature.is_built_in && record.executed_at.is_some());
-    Ok(record.map_or(LedgerTime(0), |record| record.executable_from()))
+    let executed = record.filter(|_| !signature.is_built_in).and_then(|it| Some((it.executed_at?, it)));
+    let Some((executed_at, record)) = executed else {
+        return Ok(LedgerTime(0));
+    };
+    Ok(core(archive)?.seats_wait_until(record.executable_from(), executed_at))
 }

@@ -1,0 +1,98 @@
+//! Invariant 15 at the end of a run: each proposal gets its verdict, and honest seats have signed no other.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use aegis_crypto::{Digest, merkle};
+use aegis_ledger::{Founding, Outcome, SpaceId, Verdict, VerdictAnswer};
+use aegis_verify::{ProvenVerdict, VerdictTrust};
+
+use crate::cluster::Cluster;
+use crate::invariants::Invariant;
+use crate::world::Host;
+
+/// The appeal windows and the delays of all default policies are over after this time.
+const ALL_WAITS: Duration = Duration::from_hours(30 * 24);
+const SIGNED_WITHIN: Duration = Duration::from_secs(60);
+/// A seat signs this much before its clock reaches the time of a verdict.
+const CLOCK_TOLERANCE_MS: u64 = 5_000;
+
+pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>) {
+    cluster.skip(ALL_WAITS);
+    let (genesis, foundings) = (cluster.genesis(), Vec::from_iter(founding.cloned()));
+    let trust = VerdictTrust { genesis: &genesis, foundings: &foundings, accepts_uncertified: true };
+    let mut by_space = BTreeMap::<_, Vec<Verdict>>::new();
+    for proposal in cluster.list("/proposals", "proposals") {
+        let (id, node) = (proposal["proposal_id"].as_str().unwrap(), cluster.running()[0]);
+        let is_unused = proposal["type"] == "approval" && proposal["status"] == "implementation";
+        let path = format!("/proposals/{id}/verdict");
+        let has_opened = proposal["electorate_size"].is_u64();
+        let file = cluster.within(if has_opened && !is_unused { SIGNED_WITHIN } else { Duration::ZERO }, |it| {
+            it.get_stale(node, &path)
+        });
+        Invariant::OneVerdict
+            .require(file.is_some() || !has_opened || is_unused, || format!("{proposal} has no verdict"));
+        let Some(file) = file else { continue };
+        let proven = ProvenVerdict::verify(file.text.as_bytes(), trust);
+        Invariant::OneVerdict.require(proven.is_ok(), || format!("{path}: {proven:?}"));
+        let verdict = proven.unwrap().verdict().clone();
+        check_answer(cluster, &verdict);
+        by_space.entry(verdict.space.clone()).or_default().push(verdict);
+    }
+    for (space, mut verdicts) in by_space {
+        verdicts.sort_by_key(|it| it.number);
+        check_history(cluster, &space, &verdicts);
+    }
+}
+
+/// The verdict must follow from the last statement that a quorum has signed about the proposal.
+fn check_answer(cluster: &Cluster, verdict: &Verdict) {
+    let certified = &cluster.invariants.signatures.certified;
+    let Some(closing) = verdict.closing else {
+        return Invariant::OneVerdict
+            .require(certified.iter().all(|it| it.proposal != verdict.proposal), || format!("{verdict:?}"));
+    };
+    let named = certified.iter().find(|it| Digest::of(it.to_canonical()) == closing);
+    let is_right = named.is_some_and(|named| {
+        let mut later = certified.iter().filter(|it| it.incarnation == named.incarnation && it.ordinal > named.ordinal);
+        let is_lost = named.incarnation != verdict.incarnation;
+        (named.proposal, named.proposal_digest) == (verdict.proposal, verdict.proposal_digest)
+            && (is_lost || later.all(|it| it.proposal != named.proposal) || verdict.outcome == Outcome::Expired)
+            && (verdict.answer == VerdictAnswer::No || named.outcome == Outcome::Approved)
+            && (verdict.outcome == named.outcome || matches!(verdict.outcome, Outcome::Expired | Outcome::Cancelled))
+            && (verdict.final_at >= named.final_after || cluster.invariants.has_corrected_time)
+    });
+    Invariant::OneVerdict.require(is_right, || format!("{verdict:?} does not follow from {named:?}"));
+}
+
+/// The numbers have no gap. In the last incarnation, no two honest seats have signed other verdicts, and none has signed too early.
+fn check_history(cluster: &Cluster, space: &Option<SpaceId>, verdicts: &[Verdict]) {
+    let texts = Vec::from_iter(verdicts.iter().map(Verdict::to_canonical));
+    for (before, verdict) in verdicts.iter().enumerate() {
+        let place = (u64::try_from(before).unwrap() + 1, texts[..before].last().map(Digest::of));
+        Invariant::OneVerdict
+            .require((verdict.number, verdict.previous) == place, || format!("{verdict:?} is no {place:?}"));
+    }
+    let incarnation = verdicts.last().unwrap().incarnation;
+    let mut others = BTreeMap::<Digest, Vec<Host>>::new();
+    for ((_, _, node), heads) in
+        cluster.invariants.heads.0.range((incarnation, space.clone(), 0)..=(incarnation, space.clone(), Host::MAX))
+    {
+        for head in heads {
+            let size = usize::try_from(head.size).unwrap();
+            if texts.get(..size).is_none_or(|leaves| merkle::root(leaves.iter()) != head.root) {
+                others.entry(head.root).or_default().push(*node);
+                continue;
+            }
+            let early_ms = verdicts[size - 1].final_at.0.saturating_sub(head.signed_ms);
+            let is_in_time = early_ms <= CLOCK_TOLERANCE_MS || cluster.invariants.has_corrected_time;
+            Invariant::OneVerdict
+                .require(is_in_time, || format!("node {node} has signed verdict {size} {early_ms} ms too early"));
+        }
+    }
+    for (root, mut nodes) in others {
+        nodes.dedup();
+        let is_harmless = !cluster.invariants.trusts_raft() && nodes.len() < 2;
+        Invariant::OneVerdict.require(is_harmless, || format!("the nodes {nodes:?} have signed the head {root}"));
+    }
+}

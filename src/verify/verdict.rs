@@ -1,0 +1,136 @@
+//! Verifies a verdict file, as docs/formats/verdict.md describes it.
+
+use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
+use aegis_crypto::merkle::{ProofError, leaf_hash, verify_inclusion};
+use aegis_crypto::{Digest, SeatNo};
+use aegis_ledger::{Founding, Genesis, Verdict, VerdictError, VerdictFile, VerdictHead, VerdictProof};
+
+use crate::epochs::{EpochCommittee, EpochError, Epochs};
+
+/// The file is in memory already, so its length needs no limit.
+const LIMITS: Limits = Limits { depth: 4, bytes: usize::MAX };
+
+/// The reason why a file does not prove a verdict of the trusted cluster.
+#[derive(Debug, thiserror::Error)]
+pub enum VerdictFault {
+    #[error("it is not a verdict file")]
+    Json(#[source] JsonError),
+    #[error("it has version {0}, but this program knows only version {known}", known = VerdictFile::VERSION)]
+    Version(u32),
+    #[error(transparent)]
+    Verdict(#[from] VerdictError),
+    #[error("the verdict belongs to cluster {found}, but the genesis document to {expected}")]
+    OtherCluster { found: Digest, expected: Digest },
+    #[error("no committee has signed the verdict")]
+    Uncertified,
+    #[error("it must have a proof if the verdict names a certified closing, and otherwise none")]
+    Proof,
+    #[error(transparent)]
+    Committee(#[from] EpochError),
+    #[error("it has {found} signatures, but a verdict has exactly a quorum of {quorum}, in the order of the seats")]
+    Signers { found: usize, quorum: u8 },
+    #[error("the signature of seat {0} is not valid")]
+    Signature(SeatNo),
+    #[error("the committee has not signed this verdict")]
+    Path(#[source] ProofError),
+    #[error("its document is not the one that the verdict names")]
+    Document,
+}
+
+/// What the verifier of a verdict trusts.
+#[derive(Clone, Copy, Debug)]
+pub struct VerdictTrust<'t> {
+    pub genesis: &'t Genesis,
+    pub foundings: &'t [Founding],
+    /// Whether a verdict without signatures is accepted if the genesis document names no committee. Anybody can forge one.
+    pub accepts_uncertified: bool,
+}
+
+/// A genuine verdict. [`Self::says_yes_to`] checks what it says.
+#[derive(Clone, Debug)]
+pub struct ProvenVerdict {
+    pub(crate) verdict: Verdict,
+    pub(crate) document: Option<String>,
+    signed_by: Option<String>,
+}
+
+impl ProvenVerdict {
+    /// # Errors
+    /// The file is damaged or forged, belongs to another cluster, or is signed by an unknown committee.
+    pub fn verify(file: &[u8], trust: VerdictTrust<'_>) -> Result<Self, VerdictFault> {
+        let file: VerdictFile = from_slice_strict(file, LIMITS).map_err(VerdictFault::Json)?;
+        let verdict = read_verdict(&file, trust.genesis.cluster_id())?;
+        let signed_by = match &file.proof {
+            Some(proof) => {
+                let mut epochs = Epochs::of(trust.genesis, trust.foundings.to_vec())?;
+                for envelope in &file.committee_changes {
+                    epochs.advance(envelope.as_bytes())?;
+                }
+                Some(check_proof(&file.verdict, &verdict, proof, epochs.committee(proof.epoch)?)?)
+            }
+            None if trust.accepts_uncertified && trust.genesis.committee().is_none() => None,
+            None => return Err(VerdictFault::Uncertified),
+        };
+        Ok(Self { verdict, document: file.document, signed_by })
+    }
+
+    #[must_use]
+    pub const fn verdict(&self) -> &Verdict {
+        &self.verdict
+    }
+
+    /// The exact text of the proposal's document. `None` if it is erased.
+    #[must_use]
+    pub fn document(&self) -> Option<&str> {
+        self.document.as_deref()
+    }
+
+    /// Names the seats that have signed. `None` if the verdict is uncertified.
+    #[must_use]
+    pub fn signed_by(&self) -> Option<&str> {
+        self.signed_by.as_deref()
+    }
+}
+
+/// Makes all checks that need no committee.
+fn read_verdict(file: &VerdictFile, cluster: Digest) -> Result<Verdict, VerdictFault> {
+    if file.version != VerdictFile::VERSION {
+        return Err(VerdictFault::Version(file.version));
+    }
+    let verdict = Verdict::parse(&file.verdict)?;
+    if verdict.cluster != cluster {
+        return Err(VerdictFault::OtherCluster { found: verdict.cluster, expected: cluster });
+    }
+    if verdict.closing.is_some() != file.proof.is_some() {
+        return Err(VerdictFault::Proof);
+    }
+    if file.document.as_ref().is_some_and(|text| Digest::of(text) != verdict.proposal_digest) {
+        return Err(VerdictFault::Document);
+    }
+    Ok(verdict)
+}
+
+/// Returns the description of the signers.
+fn check_proof(
+    text: &str,
+    verdict: &Verdict,
+    proof: &VerdictProof,
+    known: &EpochCommittee,
+) -> Result<String, VerdictFault> {
+    let &VerdictProof { epoch, incarnation, size, root, ref path, ref signatures } = proof;
+    let (found, quorum) = (signatures.len(), known.committee.seats().quorum());
+    if found != usize::from(quorum) || !signatures.is_sorted_by(|first, second| first.seat < second.seat) {
+        return Err(VerdictFault::Signers { found, quorum });
+    }
+    let head = VerdictHead { cluster: verdict.cluster, epoch, incarnation, root, size, space: verdict.space.clone() };
+    let signed = head.signed_bytes();
+    for signature in signatures {
+        if known.committee.key(signature.seat).is_none_or(|key| key.verify(&signed, &signature.sig).is_err()) {
+            return Err(VerdictFault::Signature(signature.seat));
+        }
+    }
+    let index = verdict.number.checked_sub(1).unwrap_or(size);
+    verify_inclusion(&leaf_hash(text.as_bytes()), index, size, path, &root).map_err(VerdictFault::Path)?;
+    let names = Vec::from_iter(signatures.iter().map(|signature| known.name(signature.seat).as_str()));
+    Ok(format!("{found} of {} seats of epoch {epoch} ({}){}", known.seats.len(), names.join(", "), known.founded()))
+}
