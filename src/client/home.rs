@@ -30,7 +30,7 @@ pub async fn of_agent(client: &Client, agent: &AgentId) -> Result<Option<SpaceId
     };
     let spaces = client.spaces().await?;
     let is_there = spaces.iter().any(|space| space.id == id);
-    Ok(Some(id).filter(|_| is_there))
+    Ok(is_there.then_some(id))
 }
 
 /// Like [`Client::caller`]. It never returns `None`.

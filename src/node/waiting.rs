@@ -29,7 +29,8 @@ const WAITS: &str = "this node waits for its files\n";
 pub async fn answer_probes(address: SocketAddr) -> Result<BoxFuture<'static, ()>> {
     let node = NodeId::new(1).context("node ids start at 1")?;
     let issued = Ca::generate(ClusterId([0; 32]))?.issue_for_clients(node, &[])?;
-    let tls = ServerConfig::builder().with_no_client_auth().with_single_cert(
+    let tls = ServerConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into());
+    let tls = tls.with_safe_default_protocol_versions()?.with_no_client_auth().with_single_cert(
         vec![CertificateDer::from_pem_slice(issued.certificate_pem.as_bytes())?],
         PrivateKeyDer::from_pem_slice(issued.key_pem.as_bytes())?,
     )?;

@@ -62,7 +62,7 @@ impl<'a> Machines<'a> {
         let (cluster, authorities) = (folder.read_genesis()?.cluster_id(), folder.authorities()?);
         for Machine { id, keys, remote, .. } in &machines.all {
             let awaits_files = keys.member.is_none() && is_staged(folder, *id);
-            check_member(keys, &remote.host, Some((cluster, *id)).filter(|_| !awaits_files))?;
+            check_member(keys, &remote.host, (!awaits_files).then_some((cluster, *id)))?;
             dropped_by(&authorities, &keys.authorities, &remote.host)?;
         }
         Ok(machines)

@@ -302,7 +302,7 @@ mod tests {
         let (mut monitor, began) = watching();
         let mut check = |node, second| {
             let overdue = LeaderReport {
-                leader: Some(Leader { node, term: second }).filter(|_| node != 0),
+                leader: (node != 0).then_some(Leader { node, term: second }),
                 overdue: Some(1),
                 ..report()
             };

@@ -27,11 +27,12 @@ pub struct SignatureHint(pub(super) [u8; 32]);
 impl SignatureHint {
     /// Returns true if [`PublicKey::verify_for_batch`] is the fastest way to verify, as it is with AVX-512.
     pub fn is_free() -> bool {
-        #[cfg(curve25519_dalek_backend = "avx512")]
-        if is_x86_feature_detected!("avx512ifma") && is_x86_feature_detected!("avx512vl") {
-            return true;
+        cfg_select! {
+            curve25519_dalek_backend = "avx512" => {
+                is_x86_feature_detected!("avx512ifma") && is_x86_feature_detected!("avx512vl")
+            }
+            _ => false,
         }
-        false
     }
 }
 

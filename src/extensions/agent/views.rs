@@ -68,7 +68,7 @@ pub(super) fn proposal(proposal: &Proposal) -> Map<String, Value> {
         "status": proposal.status,
         "author": proposal.author,
         "winner": state.winner,
-        "elected": Some(&state.elected).filter(|_| state.seats() > 1),
+        "elected": (state.seats() > 1).then_some(&state.elected),
         "tied": state.tied,
         "result": ElectionOutcome::of(proposal).map(|outcome| Text::paragraph(outcome.sentences())),
         "passing_since": state.passing_since.filter(|_| is_open),

@@ -79,7 +79,11 @@ fn connector(authority: Option<&[u8]>) -> Result<TlsConnector, BenchError> {
         let certificate = certificate.map_err(ClientError::context(UNUSABLE))?;
         roots.add(certificate).map_err(ClientError::context(UNUSABLE))?;
     }
-    let config = ClientConfig::builder().with_root_certificates(roots);
+    let config = ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into());
+    let config = config
+        .with_safe_default_protocol_versions()
+        .map_err(ClientError::context(UNUSABLE))?
+        .with_root_certificates(roots);
     Ok(Arc::new(config.with_no_client_auth()).into())
 }
 

@@ -6,7 +6,7 @@ use crate::error::{SheetError, SheetFault};
 
 /// The characters that can separate cells. If two fit equally well, the later one is chosen, since it is rarer within
 /// a cell.
-const SEPARATORS: [u8; 4] = [b'|', b',', b';', b'\t'];
+const SEPARATORS: [u8; 4] = *b"|,;\t";
 /// The separator is detected from this many rows.
 const SAMPLE_ROWS: usize = 50;
 /// The separator is detected from at most this many bytes.

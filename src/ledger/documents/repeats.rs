@@ -237,7 +237,7 @@ mod tests {
                 expected += 1;
             }
             let next = series.next(None, LedgerTime(0), previous, LedgerTime(now * 1_000));
-            prop_assert_eq!(next, Some((expected, LedgerTime(at))).filter(|_| expected <= REPEATS_MAX));
+            prop_assert_eq!(next, (expected <= REPEATS_MAX).then_some((expected, LedgerTime(at))));
         }
     }
 }

@@ -65,7 +65,7 @@ impl SafeRequest {
     /// Returns the requested transaction if it was approved, and otherwise an empty one with the same nonce.
     fn transaction(&self, decided: &Decided) -> SafeTransaction {
         let safe = self.wallet.address;
-        let (to, value_wei, data) = match Some(&self.action).filter(|_| decided.is_approved()) {
+        let (to, value_wei, data) = match decided.is_approved().then_some(&self.action) {
             Some(SafeAction::Call { to, value_wei, data }) => (*to, *value_wei, data.clone()),
             Some(SafeAction::ChangeOwners(change)) => (safe, 0, change.data()),
             Some(SafeAction::RemoveModule(removal)) => (safe, 0, removal.data()),

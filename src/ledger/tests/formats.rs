@@ -230,7 +230,7 @@ proptest::proptest! {
     ) {
         let mut bytes: Vec<u8> = start
             .as_bytes()
-            .chunks_exact(2)
+            .chunks(2)
             .map(|pair| u8::from_str_radix(std::str::from_utf8(pair).unwrap(), 16).unwrap())
             .collect();
         bytes.extend(rest);

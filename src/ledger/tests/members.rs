@@ -20,7 +20,7 @@ fn a_node_keeps_its_first_role_until_the_operator_or_the_autopilot_changes_it() 
         (MemberChange::Add { role: Some(REPLICA) }, Some(REPLICA)),
         (MemberChange::Remove, Some(REPLICA)),
     ] {
-        let token = Some(TokenNo(1)).filter(|_| change == MemberChange::Remove);
+        let token = (change == MemberChange::Remove).then_some(TokenNo(1));
         world.admin(Command::ChangeMember { node: 5, change, token }).unwrap();
         assert_eq!(LearnerRecord::of(&world.tables, 5).unwrap(), expected);
     }

@@ -77,7 +77,10 @@ impl Plan {
             suspect: random.between(1, voters + witnesses),
             lies,
             unscripted: None,
-            rotated: Some(random.between(1, voters + witnesses)).filter(|_| random.chance(400) && may_lie),
+            rotated: {
+                let node = random.between(1, voters + witnesses);
+                (random.chance(400) && may_lie).then_some(node)
+            },
             replaced: None,
             founds: false,
             deletes: random.chance(400),

@@ -22,7 +22,9 @@ fn shake(cluster: &Cluster, id: u64) -> ClientConnection {
     let mut roots = RootCertStore::empty();
     let authority = fs::read(cluster.data().join("ca.pem")).unwrap();
     roots.add(CertificateDer::from_pem_slice(&authority).unwrap()).unwrap();
-    let config = ClientConfig::builder().with_root_certificates(roots).with_no_client_auth();
+    let config = ClientConfig::builder_with_provider(rustls::crypto::aws_lc_rs::default_provider().into());
+    let config =
+        config.with_safe_default_protocol_versions().unwrap().with_root_certificates(roots).with_no_client_auth();
     let name = ServerName::IpAddress(std::net::IpAddr::from(cluster.ip(id)).into());
     let mut connection = ClientConnection::new(Arc::new(config), name).unwrap();
     let mut stream = TcpStream::connect((cluster.ip(id), 8003)).unwrap();

@@ -64,7 +64,7 @@ impl JoinedFiles {
     /// Fails if one of these files exists and may belong to another key, because `write` would overwrite it.
     fn check(&self, is_key_new: bool, is_token_named: bool) -> Result<(), Failure> {
         let others = [&self.authority, &self.genesis, &self.settings].into_iter().filter(|_| is_key_new);
-        let token = Some(&self.token).filter(|_| is_key_new || is_token_named);
+        let token = (is_key_new || is_token_named).then_some(&self.token);
         match token.into_iter().chain(others).find(|path| path.exists()) {
             Some(path) => Err(Failure::failed(SecretError::Exists { path: path.clone() })),
             None => Ok(()),

@@ -40,7 +40,7 @@ pub(super) fn question(table: &ElectionTable<'_>) -> Result<TableQuestion, Uncou
     })?;
     let cells = match table.options.cells {
         Some(CellContent::Shares | CellContent::Scores) => table.options.cells,
-        Some(cells) => Some(cells).filter(|_| are_lists),
+        Some(cells) => are_lists.then_some(cells),
         None if columns.len() == 1 || are_rankings => Some(CellContent::Choices),
         None => (are_lists && table.options.is_for_approval).then_some(CellContent::Approvals),
     };
