@@ -66,6 +66,8 @@ def rule_of(
     electors, action = int(terms["electorate_size"]), document.get("action")
     has_rights = edition == RIGHTS and "meeting" not in terms
     is_short = "meeting" not in terms and time < fair_time_ms(policy, is_change)
+    if has_rights and int(policy["voting_period_s"]) < 3_600 and int(policy["appeal_window_s"]) == 0:
+        is_short = True
     needed = electors // (2 if is_change else 3) + 1
     if has_rights:
         needed = max(needed, min(electors, 2))

@@ -47,6 +47,7 @@ impl EventField for Kid {}
 impl EventField for Name {}
 impl EventField for String {}
 impl EventField for Time {}
+impl EventField for OptionId {}
 
 impl EventField for bool {
     fn field_schema() -> RefOr<Schema> {
@@ -54,7 +55,7 @@ impl EventField for bool {
     }
 }
 
-impl EventField for Option<OptionId> {
+impl<T: EventField> EventField for Option<T> {
     fn field_schema() -> RefOr<Schema> {
         <Option<String>>::schema()
     }
@@ -202,6 +203,11 @@ events! {
     /// The administrators have appointed a committee.
     CommitteeFounded = "committee_founded" {
         epoch: u64,
+    }
+    /// The cluster was restored from a backup, and has lost the events after the position `kept`. Each space gets this event.
+    ClusterRestored = "cluster_restored" {
+        incarnation: u64,
+        kept: Option<String>,
     }
 }
 

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use aegis_ledger::{
     AgentId, AppealDecision, AppealRecord, Appellant, Category, DelegationRecord, DelegationScope, EffectivenessRecord,
-    Elector, EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, ReportWeights,
-    Scalar, SettingRecord, Standing, VoteId,
+    Elector, EvidenceKind, EvidenceRecord, Name, NoPower, Policy, PolicyRecord, Principal, ProposalNo, SettingRecord,
+    Standing, VoteId,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
@@ -22,7 +22,6 @@ pub const APPEAL: ApiPath<Appeal> = ApiPath::new("/proposals/{id}/appeals");
 pub const EFFECTIVENESS: ApiPath<Effectiveness> = ApiPath::new("/proposals/{id}/effectiveness");
 pub const POLICIES: ApiPath<PolicyList> = ApiPath::new("/policies");
 pub const POLICY: ApiPath<PolicyInForce> = ApiPath::new("/policies/{name}");
-pub const PARAMETERS: ApiPath<ParameterList> = ApiPath::new("/parameters");
 pub const MODULES: ApiPath<ModuleList> = ApiPath::new("/modules");
 pub const DELEGATIONS: ApiPath<DelegationList> = ApiPath::new("/delegations");
 
@@ -120,7 +119,7 @@ impl PolicyList {
 /// A setting that a decision made.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Setting<T> {
-    /// The name of the parameter or module.
+    /// The name of the module.
     #[schema(value_type = String)]
     pub name: Name,
     /// The value. For a module: whether it is enabled.
@@ -364,22 +363,6 @@ impl From<EffectivenessRecord> for Effectiveness {
         Self { effective: record.effective, report: record.report, by: Text(record.by), time: Time(record.at) }
     }
 }
-
-/// A page of the parameters that decisions have set.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct ParameterList {
-    /// The items of this page.
-    #[schema(value_type = Vec<Setting<String>>)]
-    pub parameters: Vec<Setting<Scalar>>,
-    /// The weights of the figures in oracles' reports, if a decision has set them.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<std::collections::BTreeMap<String, f64>>)]
-    pub report_weights: Option<ReportWeights>,
-    /// The `cursor` of the next page, or null if there is none.
-    pub next_cursor: Option<String>,
-}
-
-page!(ParameterList, parameters: Setting<Scalar>);
 
 /// A page of the modules that decisions have enabled or disabled.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

@@ -28,6 +28,7 @@ pub mod meetings;
 pub mod node;
 mod numbers;
 pub mod outcomes;
+pub mod parameters;
 mod path;
 pub mod people;
 mod problem;

@@ -12,11 +12,12 @@ use aegis_crypto::Digest;
 use aegis_crypto::secret::JointKey;
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
-    Category, Method, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status, Terms, TrueAnswer,
+    Category, Method, Name, OptionId, Outcome, Principal, ProposalNo, ProposalType, SpaceId, Status, Terms, TrueAnswer,
     TruthRecord,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
+use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
 pub use self::draft::{DraftSettings, ProposalDraft};
@@ -295,6 +296,14 @@ pub struct ProposalState {
     pub unopened: Option<String>,
     /// The proposal's position in a series of recurring votes, or null if it belongs to no series.
     pub series: Option<SeriesPosition>,
+    /// The values of the parameters that the proposal would replace now, or has replaced. Null stands for no value.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[schema(value_type = BTreeMap<String, serde_json::Value>)]
+    pub replaces: BTreeMap<Name, Box<RawValue>>,
+    /// The decision because of which this one has changed nothing, although it was approved. Otherwise absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub conflict: Option<Text<ProposalNo>>,
     /// How the vote recurs. Absent if it does not. Unlike `series`, it is also present before the first vote opens.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub repeats: Option<SeriesPlan>,
@@ -459,6 +468,8 @@ impl ProposalState {
             notice: view.is_secret.then(|| SECRET_VOTE.to_owned()),
             secret_round: None,
             ignored_delegations: None,
+            replaces: BTreeMap::new(),
+            conflict: None,
             outcome: record.closed.as_ref().map(|closed| closed.outcome.into()),
             carried,
             lacking_support: view.lacking_support.map(Into::into),

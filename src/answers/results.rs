@@ -27,6 +27,7 @@ pub const ROUNDS: ApiPath<RoundList> = ApiPath::new("/proposals/{id}/rounds");
 pub const CERTIFICATE: ApiPath<Raw> = ApiPath::new("/proposals/{id}/certificate");
 pub const BUNDLE: ApiPath<Raw> = ApiPath::new("/proposals/{id}/bundle");
 pub const VERDICT: ApiPath<Raw> = ApiPath::new("/proposals/{id}/verdict");
+pub const VERDICTS: ApiPath<aegis_ledger::VerdictPage> = ApiPath::new("/verdicts");
 pub const DECISIONS: ApiPath<DecisionList> = ApiPath::new("/decisions");
 
 /// The interim or final result of a proposal.

@@ -81,8 +81,11 @@ pub trait Backend: Send + Sync + 'static {
     /// many.
     fn event_count(&self) -> watch::Receiver<u64>;
 
-    /// Changes when seats may have signed verdicts.
-    fn verdict_heads(&self) -> watch::Receiver<()>;
+    /// Changes when a verdict is given or signed.
+    fn verdict_changes(&self) -> watch::Receiver<()>;
+
+    /// Changes when a parameter of any space has changed.
+    fn parameter_changes(&self) -> watch::Receiver<()>;
 
     /// The drafts, threads and shared objects of this node.
     fn drafting(&self) -> &Arc<Drafting>;

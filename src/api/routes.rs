@@ -42,8 +42,9 @@ mod sybil;
 pub(crate) mod tiers;
 pub(crate) mod tokens;
 mod turnout;
-pub(crate) mod verdicts;
-mod votes;
+mod values;
+mod verdicts;
+pub(crate) mod votes;
 
 use std::sync::LazyLock;
 
@@ -132,7 +133,10 @@ routes! {
         results::decisions;
         governance::policies;
         governance::policy;
-        governance::parameters;
+        values::list;
+        values::read.whole_state();
+        values::history;
+        verdicts::list.whole_state();
         governance::modules;
         governance::delegations;
         search::search.whole_state();

@@ -20,6 +20,7 @@ mod line;
 mod mcp;
 mod operator;
 mod panel;
+mod services;
 mod signing;
 mod supervision;
 mod terminal;

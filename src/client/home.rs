@@ -13,11 +13,12 @@ pub fn drawn() -> String {
     drawn.chars().take(16).collect()
 }
 
-/// Returns the id of the client's space, or `None` for the space `default`.
+/// Returns the id of the client's space, or `None` for the space `default`. It asks a node only if the client has the space's name.
 pub async fn current(client: &Client) -> Result<Option<SpaceId>, ClientError> {
     match client.space() {
         None => Ok(None),
         Some(name) if name.as_str() == DEFAULT_SPACE => Ok(None),
+        Some(name) if let Ok(id) = name.as_str().parse() => Ok(Some(id)),
         Some(name) => Ok(Some(client.space_named(name).await?.value.id)),
     }
 }

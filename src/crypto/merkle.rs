@@ -43,6 +43,12 @@ pub fn root<L: AsRef<[u8]>>(leaves: impl Iterator<Item = L>) -> Digest {
     frontier.root()
 }
 
+pub fn root_of_hashes(leaf_hashes: &[Digest]) -> Digest {
+    let mut frontier = Frontier::default();
+    leaf_hashes.iter().for_each(|hash| frontier.push(*hash));
+    frontier.root()
+}
+
 /// Returns the root of a tree from the roots of its complete subtrees, the largest and leftmost
 /// first.
 fn root_of_peaks(peaks: impl DoubleEndedIterator<Item = Digest>) -> Digest {

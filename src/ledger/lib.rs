@@ -87,7 +87,8 @@ pub use detection::{
 pub use documents::approvals::Approval;
 pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
-pub use documents::effects::{LedgerChange, UndoRecord};
+pub use documents::effects::LedgerChange;
+pub use documents::parameters::PARAMETERS_FIELD;
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
 pub use documents::settings::{AnswerVisibility, ItemLinks, NamedRule, NamedSigner, ProposalSettings};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
@@ -201,6 +202,9 @@ pub use tables::record::{
 pub use tables::record::{
     BallotRetentionRecord, BallotRule, DeletedBallots, LastCall, MeetingTerms, RecordedExport, SpaceDeletion,
 };
+pub use tables::record::{
+    ChangesRecord, LastDecision, ParameterChange, ParameterCount, ParameterRecord, ParameterVersion, UndoRecord,
+};
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest, objections_digest,
 };
@@ -225,7 +229,7 @@ pub use types::image::{Image, ImageFormat, LOGO_BYTES_MAX, LOGO_PIXELS_MAX, Logo
 pub use types::joint_key::{JointKeyId, JointKeyMessage, JointKeyStep, SeatSignature};
 pub use types::kinds::{
     Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome, PowerSource, ProposalType,
-    Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
+    Role, RoleError, RuleSet, ScopeError, Standing, TakesOptions, Tie,
 };
 pub use types::level::{ELECTORATE_MAX, Level};
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
@@ -241,4 +245,5 @@ pub use types::tally_version::{
 pub use types::tier::{RequiredTier, TIER_AMOUNT_MAX, TIER_SETS_MAX, Tier};
 pub use verdicts::file::{ProofSignature, VerdictFile, VerdictProof};
 pub use verdicts::heads::{HeadSignature, SignedHead, UnsignedHead, VerdictHead};
+pub use verdicts::page::{VerdictPage, VerdictSpan};
 pub use verdicts::tree::{VerdictLog, VerdictSubtrees};

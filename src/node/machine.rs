@@ -45,8 +45,9 @@ pub(super) struct LedgerProgress {
     pub(super) next_erasure: watch::Receiver<Option<LedgerTime>>,
     /// Changes when a reputation or an agent has changed.
     pub(super) reputations: watch::Receiver<()>,
-    /// Changes when a head of verdicts has changed.
-    pub(super) heads: watch::Receiver<()>,
+    /// Changes when a verdict is given or signed.
+    pub(super) verdicts: watch::Receiver<()>,
+    pub(super) parameters: watch::Receiver<()>,
     pub(super) agent_changes: Arc<AgentChanges>,
 }
 
@@ -68,12 +69,11 @@ pub(super) struct LedgerMachine {
     wakes_validators: bool,
     /// Whether the batch may give the seats tasks for joint keys and secret votes.
     has_seat_tasks: bool,
-    /// Whether the batch changes a reputation or an agent.
-    has_new_reputations: bool,
-    reputations: watch::Sender<()>,
+    reputations: TableWatch,
     /// Whether the batch changes a head of verdicts that the seats are signing.
     has_new_heads: bool,
-    heads: watch::Sender<()>,
+    verdicts: TableWatch,
+    parameters: TableWatch,
     events: watch::Sender<u64>,
     level: watch::Sender<Level>,
     due: watch::Sender<Option<LedgerTime>>,
@@ -82,6 +82,30 @@ pub(super) struct LedgerMachine {
     agent_changes: Arc<AgentChanges>,
     metrics: LedgerMetrics,
     traces: Option<BatchSpans>,
+}
+
+/// Wakes readers once a batch that has changed one of these tables is stored.
+struct TableWatch {
+    tables: &'static [Table],
+    is_changed: bool,
+    readers: watch::Sender<()>,
+}
+
+impl TableWatch {
+    fn of(tables: &'static [Table]) -> (Self, watch::Receiver<()>) {
+        let (readers, receiver) = watch::channel(());
+        (Self { tables, is_changed: false, readers }, receiver)
+    }
+
+    fn note(&mut self, changes: &[aegis_ledger::Change]) {
+        self.is_changed |= changes.iter().any(|change| self.tables.contains(&change.table));
+    }
+
+    fn publish(&mut self) {
+        if std::mem::take(&mut self.is_changed) {
+            self.readers.send_replace(());
+        }
+    }
 }
 
 impl LedgerMachine {
@@ -100,8 +124,9 @@ impl LedgerMachine {
         let (due, due_receiver) = watch::channel(None);
         let (erased, erased_receiver) = watch::channel(LogIndex(0));
         let (next_erasure, next_erasure_receiver) = watch::channel(None);
-        let (reputations, reputations_receiver) = watch::channel(());
-        let (heads, heads_receiver) = watch::channel(());
+        let (reputations, reputations_receiver) = TableWatch::of(&[Table::Conduct, Table::Agents]);
+        let (verdicts, verdicts_receiver) = TableWatch::of(&[Table::Verdicts, Table::SignedHeads]);
+        let (parameters, parameters_receiver) = TableWatch::of(&[Table::ParameterValues, Table::Parameters]);
         let agent_changes = Arc::default();
         let machine = Self {
             genesis,
@@ -115,10 +140,10 @@ impl LedgerMachine {
             outcomes: BallotOutcomes::default(),
             wakes_validators: false,
             has_seat_tasks: false,
-            has_new_reputations: false,
             reputations,
             has_new_heads: false,
-            heads,
+            verdicts,
+            parameters,
             events,
             level,
             due,
@@ -137,7 +162,8 @@ impl LedgerMachine {
                 erased: erased_receiver,
                 next_erasure: next_erasure_receiver,
                 reputations: reputations_receiver,
-                heads: heads_receiver,
+                verdicts: verdicts_receiver,
+                parameters: parameters_receiver,
                 agent_changes,
             },
         )
@@ -264,10 +290,10 @@ impl Machine for LedgerMachine {
         }
         self.wakes_validators |= ledger.core().closings != closings;
         self.wakes_validators |= ledger.core().incarnation != incarnation;
-        let mut tables = applied.changes.iter().map(|change| change.table);
-        self.wakes_validators |= tables.any(|it| VALIDATOR_TABLES.contains(&it));
-        let mut tables = applied.changes.iter().map(|change| change.table);
-        self.has_new_reputations |= tables.any(|it| matches!(it, Table::Conduct | Table::Agents));
+        self.wakes_validators |= applied.changes.iter().any(|change| VALIDATOR_TABLES.contains(&change.table));
+        for watch in [&mut self.reputations, &mut self.verdicts, &mut self.parameters] {
+            watch.note(&applied.changes);
+        }
         self.has_seat_tasks |= ledger.gives_seat_tasks(&applied.changes);
         let changes_heads = applied.changes.iter().any(|change| change.table == Table::UnsignedHeads);
         self.has_new_heads |= changes_heads;
@@ -338,9 +364,7 @@ impl Machine for LedgerMachine {
             let next = ledger.next_erasure_at();
             self.next_erasure.send_if_modified(|known| std::mem::replace(known, next) != next);
         }
-        if std::mem::take(&mut self.has_new_reputations) {
-            self.reputations.send_replace(());
-        }
+        [&mut self.reputations, &mut self.verdicts, &mut self.parameters].into_iter().for_each(TableWatch::publish);
         if std::mem::take(&mut self.wakes_validators) || ballots < count {
             self.validators.ring();
         }
@@ -349,7 +373,6 @@ impl Machine for LedgerMachine {
         }
         if std::mem::take(&mut self.has_new_heads) {
             self.validators.notify_heads();
-            self.heads.send_replace(());
         }
         if count > 0 {
             if let Some(ledger) = &self.ledger {

@@ -42,7 +42,7 @@ use aegis_config::Config;
 use aegis_crypto::succession::Succession;
 use aegis_crypto::{Digest, Jwk, SecretKey};
 use aegis_files::secret;
-use aegis_ledger::{Genesis, GenesisDocument, GenesisSeat, initial_policies_digest};
+use aegis_ledger::{AgentId, Genesis, GenesisDocument, GenesisSeat, RuleSet, initial_policies_digest};
 use aegis_node::stopped::{ABANDONED, STORE};
 use anyhow::Context as _;
 use zeroize::Zeroizing;
@@ -313,11 +313,11 @@ impl ClusterFolder {
     }
 
     /// Creates the folder of a new cluster. It overwrites nothing, and removes what it created if it fails.
-    pub fn create(dir: &Path, name: &str, administrators: u64, nodes: &[NodePlan]) -> FolderResult<(Self, Digest)> {
+    pub fn create(dir: &Path, charter: &Charter, nodes: &[NodePlan]) -> FolderResult<(Self, Digest)> {
         let folder = Self(dir.to_owned());
         let cluster_id = in_new_folder(dir, || {
             secret::create_public(&dir.join(".gitignore"), b"# This folder has private keys.\n*\n")?;
-            let roots = folder.make_roots(name, administrators, nodes)?;
+            let roots = folder.make_roots(charter, nodes)?;
             for node in nodes {
                 roots.make(&folder.node(node.id), node, nodes, StoreFolder::Make { incarnation: 0 })?;
             }
@@ -366,15 +366,15 @@ impl ClusterFolder {
     }
 
     /// Creates the files that all nodes of a new cluster share, and the operator's secrets.
-    fn make_roots(&self, name: &str, administrators: u64, nodes: &[NodePlan]) -> FolderResult<NodeFolderInput> {
+    fn make_roots(&self, charter: &Charter, nodes: &[NodePlan]) -> FolderResult<NodeFolderInput> {
         secret::create_folder(&self.operator())?;
         let registrar = new_key(&self.registrar_key())?;
-        let administrators = self.administrator_keys(administrators);
+        let administrators = self.administrator_keys(charter.administrators);
         let administrators = administrators.iter().map(|path| new_key(path)).collect::<Result<Vec<_>, _>>()?;
         let token = new_token()?;
         secret::create(&self.admin_token(), &token)?;
         let (seats, seat_keys) = seats(nodes)?;
-        let genesis = genesis(name, &registrar, &administrators, seats)?;
+        let genesis = genesis(charter, &registrar, &administrators, seats)?;
         let authority = authority::create(genesis.cluster_id(), None)?;
         self.write_public(GENESIS, genesis.bytes())?;
         self.write_public(AUTHORITY, authority.certificate.as_bytes())?;
@@ -545,22 +545,38 @@ fn seats(nodes: &[NodePlan]) -> FolderResult<(Vec<GenesisSeat>, Vec<SeatKey>)> {
     Ok((seats, keys))
 }
 
+/// What the founder of a cluster chooses for its genesis document.
+pub struct Charter {
+    pub name: String,
+    pub administrators: u64,
+    pub rules: RuleSet,
+    pub deciders: BTreeSet<AgentId>,
+}
+
+impl Charter {
+    pub fn named(name: &str) -> Self {
+        Self { name: name.to_owned(), administrators: 1, rules: RuleSet::People, deciders: BTreeSet::new() }
+    }
+}
+
 /// Creates a new genesis document.
 fn genesis(
-    name: &str,
+    charter: &Charter,
     registrar: &SecretKey,
     administrators: &[SecretKey],
     committee: Vec<GenesisSeat>,
 ) -> FolderResult<Genesis> {
     let document = GenesisDocument {
         version: Genesis::VERSION,
-        name: name.to_owned(),
+        name: charter.name.clone(),
         created_at: format!("{:.0}", jiff::Timestamp::now()),
         nonce: Digest::from_bytes(random()?),
         registrar: Jwk::from(registrar.public()),
         administrators: administrators.iter().map(|key| Jwk::from(key.public())).collect(),
         policies: initial_policies_digest(),
         committee,
+        rules: Some(charter.rules).filter(|rules| *rules != RuleSet::People),
+        deciders: charter.deciders.clone(),
     };
     let mut bytes = serde_json::to_vec_pretty(&document).context("cannot write the genesis document")?;
     bytes.push(b'\n');

@@ -47,6 +47,8 @@ impl Expectation {
 pub enum OtherDecision {
     #[error("the answer to {0} is no: its outcome is {outcome}", outcome = .1.as_str())]
     No(ProposalNo, Outcome),
+    #[error("the answer to {0} is no: it was approved, but conflicts with {1}")]
+    Conflict(ProposalNo, ProposalNo),
     #[error("{0} has elected an option, which is not a yes")]
     Election(ProposalNo),
     #[error("{proposal} was decided in the space {found}, not in {expected}")]
@@ -99,7 +101,10 @@ impl ProvenVerdict {
         let (verdict, proposal) = (&self.verdict, self.verdict.proposal);
         match verdict.answer {
             VerdictAnswer::Yes => {}
-            VerdictAnswer::No => return Err(OtherDecision::No(proposal, verdict.outcome)),
+            VerdictAnswer::No => {
+                let conflict = verdict.conflict.map(|later| OtherDecision::Conflict(proposal, later));
+                return Err(conflict.unwrap_or(OtherDecision::No(proposal, verdict.outcome)));
+            }
             VerdictAnswer::Option => return Err(OtherDecision::Election(proposal)),
         }
         if verdict.space != expected.space {

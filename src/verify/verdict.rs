@@ -3,7 +3,7 @@
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_crypto::merkle::{ProofError, leaf_hash, verify_inclusion};
 use aegis_crypto::{Digest, SeatNo};
-use aegis_ledger::{Founding, Genesis, Verdict, VerdictError, VerdictFile, VerdictHead, VerdictProof};
+use aegis_ledger::{Founding, Genesis, Verdict, VerdictAnswer, VerdictError, VerdictFile, VerdictHead, VerdictProof};
 
 use crate::epochs::{EpochCommittee, EpochError, Epochs};
 
@@ -35,6 +35,12 @@ pub enum VerdictFault {
     Path(#[source] ProofError),
     #[error("its document is not the one that the verdict names")]
     Document,
+    #[error("the verdict before number {0} is left out or changed")]
+    Previous(u64),
+    #[error("the verdict belongs to the space {0}")]
+    OtherSpace(String),
+    #[error("no vote of the whole space has set this version of the parameter")]
+    Parameter,
 }
 
 /// What the verifier of a verdict trusts.
@@ -59,6 +65,12 @@ impl ProvenVerdict {
     /// The file is damaged or forged, belongs to another cluster, or is signed by an unknown committee.
     pub fn verify(file: &[u8], trust: VerdictTrust<'_>) -> Result<Self, VerdictFault> {
         let file: VerdictFile = from_slice_strict(file, LIMITS).map_err(VerdictFault::Json)?;
+        Self::of_file(file, trust)
+    }
+
+    /// # Errors
+    /// As for [`Self::verify`].
+    pub fn of_file(file: VerdictFile, trust: VerdictTrust<'_>) -> Result<Self, VerdictFault> {
         let verdict = read_verdict(&file, trust.genesis.cluster_id())?;
         let signed_by = match &file.proof {
             Some(proof) => {
@@ -72,6 +84,28 @@ impl ProvenVerdict {
             None => return Err(VerdictFault::Uncertified),
         };
         Ok(Self { verdict, document: file.document, signed_by })
+    }
+
+    /// Verifies the verdict that this one names as the one before. Its file needs no proof.
+    pub(crate) fn previous(&self, file: VerdictFile) -> Result<Self, VerdictFault> {
+        if self.verdict.previous != Some(Digest::of(&file.verdict)) {
+            return Err(VerdictFault::Previous(self.verdict.number));
+        }
+        let verdict = Verdict::parse(&file.verdict)?;
+        check_document(&file, &verdict)?;
+        Ok(Self { verdict, document: file.document, signed_by: self.signed_by.clone() })
+    }
+
+    /// The lasting id: the incarnation, the space and the number.
+    #[must_use]
+    pub fn id(&self) -> String {
+        format!("{}/{}/{}", self.verdict.incarnation, self.verdict.space_name(), self.verdict.number)
+    }
+
+    /// Whether the whole group has said yes.
+    #[must_use]
+    pub fn is_yes_of_group(&self) -> bool {
+        self.verdict.answer == VerdictAnswer::Yes && self.verdict.is_of_group()
     }
 
     #[must_use]
@@ -104,10 +138,15 @@ fn read_verdict(file: &VerdictFile, cluster: Digest) -> Result<Verdict, VerdictF
     if verdict.closing.is_some() != file.proof.is_some() {
         return Err(VerdictFault::Proof);
     }
-    if file.document.as_ref().is_some_and(|text| Digest::of(text) != verdict.proposal_digest) {
-        return Err(VerdictFault::Document);
-    }
+    check_document(file, &verdict)?;
     Ok(verdict)
+}
+
+fn check_document(file: &VerdictFile, verdict: &Verdict) -> Result<(), VerdictFault> {
+    match &file.document {
+        Some(text) if Digest::of(text) != verdict.proposal_digest => Err(VerdictFault::Document),
+        _ => Ok(()),
+    }
 }
 
 /// Returns the description of the signers.

@@ -81,6 +81,9 @@ fn details(archive: &dyn Archive, event: &Event) -> Result<EventDetails, Archive
         EventKind::SignatureMade { proposal, signer } => {
             EventDetails::SignatureMade { proposal_id: Text(proposal), signer }
         }
+        EventKind::ClusterRestored { incarnation, kept, .. } => {
+            EventDetails::ClusterRestored { incarnation, kept: kept.map(|kept| kept.to_string()) }
+        }
         EventKind::CommitteeFounded { epoch } => EventDetails::CommitteeFounded { epoch },
     })
 }

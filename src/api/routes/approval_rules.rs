@@ -68,8 +68,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         .take_parsed("version", "a positive number", |version| version.parse().ok().filter(|version| *version > 0))?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
-    let read_access = call.read_access();
-    let space = read_access.only.unwrap_or(read_access.own);
+    let space = call.own_space();
     let rule = query::approval_rule(&*view.archive, space.as_ref(), &name, version)?;
     let rule = rule.ok_or_else(|| unknown().at(index))?;
     let backend = call.backend().clone();

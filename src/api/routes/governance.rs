@@ -2,14 +2,10 @@
 
 use aegis_answers::governance::{
     self, Appeal, Delegation, DelegationList, Effectiveness, ElectorList, Evidence, EvidenceList, ModuleList,
-    ParameterList, PolicyInForce, PolicyList, ProposalElector, Setting,
+    PolicyInForce, PolicyList, ProposalElector, Setting,
 };
 use aegis_answers::schema;
-use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, ReportWeights, Scalar, SettingRecord, Standing,
-    key, query,
-};
-use serde::Serialize;
+use aegis_ledger::{AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, Standing, key, query};
 
 use super::deleted::require_ballots;
 use crate::problem::Problem;
@@ -58,29 +54,6 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
     Ok(Reply::json(&PolicyInForce::new(record, categories)).at(view.index))
 }
 
-/// List parameters
-///
-/// The parameters that decisions have set, sorted by name.
-#[utoipa::path(
-    get,
-    path = governance::PARAMETERS.template(),
-    operation_id = "list_parameters",
-    tag = "governance",
-    params(super::parameters::Paged, super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "A page of the list", body = ParameterList)),
-)]
-pub(crate) async fn parameters(call: &Call) -> HandlerResult {
-    settings::<Scalar, _>(call, |list_page, archive| {
-        let weights = query::settings::<ReportWeights>(archive, None, 1)?.items.pop();
-        Ok(ParameterList {
-            parameters: list_page.items,
-            report_weights: weights.map(|(_, it)| it.value),
-            next_cursor: list_page.next_cursor,
-        })
-    })
-    .await
-}
-
 /// List modules
 ///
 /// The modules that decisions have enabled or disabled, sorted by name.
@@ -93,29 +66,14 @@ pub(crate) async fn parameters(call: &Call) -> HandlerResult {
     responses((status = 200, description = "A page of the list", body = ModuleList)),
 )]
 pub(crate) async fn modules(call: &Call) -> HandlerResult {
-    settings::<bool, _>(call, |list_page, _| {
-        Ok(ModuleList { modules: list_page.items, next_cursor: list_page.next_cursor })
-    })
-    .await
-}
-
-async fn settings<T, L>(
-    call: &Call,
-    list: impl FnOnce(ListPage<Setting<T>>, &dyn Archive) -> Result<L, ArchiveError>,
-) -> HandlerResult
-where
-    T: Serialize + 'static,
-    SettingRecord<T>: aegis_ledger::Record,
-    L: Serialize,
-{
     let mut parameters = call.query()?;
     let page = parameters.page::<Name>()?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
-    let found = query::settings::<T>(&*view.archive, page.after.as_ref(), page.limit)?;
+    let found = query::settings::<bool>(&*view.archive, page.after.as_ref(), page.limit)?;
     let list_page =
         ListPage::fill(found.items, found.next, |(name, record)| Ok((name.clone(), Setting::new(name, record))))?;
-    Ok(Reply::json(&list(list_page, &*view.archive)?).at(index))
+    Ok(Reply::json(&ModuleList { modules: list_page.items, next_cursor: list_page.next_cursor }).at(index))
 }
 
 /// List delegations

@@ -1,13 +1,13 @@
-//! Long polling: a request waits until its proposal changes, so that clients need not repeat it.
+//! Long polling: a request waits until something changes, so that clients need not repeat it.
 
 use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_ledger::ProposalNo;
-use tokio::sync::Notify;
 use tokio::sync::futures::Notified;
-use tokio::time::{Instant, timeout_at};
+use tokio::sync::{Notify, watch};
+use tokio::time::{Instant, sleep_until, timeout_at};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -19,11 +19,31 @@ const WAIT_MAX: Duration = Duration::from_secs(60);
 /// escalated round.
 const REREAD_INTERVAL: Duration = Duration::from_secs(1);
 
-/// A request that waits for a change of a proposal.
-pub(super) struct LongPoll<'c> {
+/// A request that waits for a change.
+pub(super) struct LongPoll<'c, C = Arc<Notify>> {
     call: &'c Call,
-    changes: Arc<Notify>,
+    /// The events of a proposal, unless the handler knows what to wait for.
+    changes: C,
     deadline: Instant,
+}
+
+impl<'c> LongPoll<'c, ()> {
+    pub(super) fn of_query(call: &'c Call, parameters: &mut Query<'_>) -> Result<Self, Problem> {
+        Ok(Self { call, changes: (), deadline: Instant::now() + wait_parameter(parameters)? })
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        Instant::now() >= self.deadline || self.call.edge.stop.is_cancelled()
+    }
+
+    /// Waits for the change, or until the waiting is over.
+    pub(super) async fn wait_for(&self, change: &mut watch::Receiver<()>) {
+        tokio::select! {
+            Ok(()) = change.changed() => {}
+            () = sleep_until(self.deadline) => {}
+            () = self.call.edge.stop.cancelled() => {}
+        }
+    }
 }
 
 impl<'c> LongPoll<'c> {

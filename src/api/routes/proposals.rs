@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use aegis_answers::bundle::AuthorSignatureAnswer;
+use aegis_answers::parameters::value_of;
 use aegis_answers::proposals::{
     BallotForm, ChoiceRule, Proposal, ProposalList, ProposalState, ProposalSubmitted, ReasonLengths, SECRET_VOTE,
     SecretRound, SecretVoting, Voting,
@@ -164,6 +165,11 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let proposal = query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let mut body = proposal_of(&*view.archive, call.backend().genesis(), &proposal)?;
+    if proposal.record.effect.is_some() {
+        let replaced = query::replaced_values(&*view.archive, &proposal.record)?.into_iter();
+        body.state.replaces = replaced.map(|(name, value)| (name, value_of(value))).collect();
+        body.state.conflict = query::conflict(&*view.archive, no)?.map(aegis_answers::Text);
+    }
     if proposal.is_secret {
         let ignored = query::ignored_delegations(&*view.archive, no)?;
         body.state.ignored_delegations = Some(ignored).filter(|count| *count > 0);

@@ -32,7 +32,7 @@ use crate::service::clock;
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
-    let (index, space) = (view.index, own_space(call));
+    let (index, space) = (view.index, call.own_space());
     let answer = call.off_thread(view, move |archive| {
         let summary = |signer: SignerRecord| {
             let definition = definition_of(archive, &signer)?;
@@ -72,7 +72,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let name = parse_name(call.param())?;
     let view = call.read(call.query()?.finish()?).await?;
-    let (index, space, backend) = (view.index, own_space(call), call.backend().clone());
+    let (index, space, backend) = (view.index, call.own_space(), call.backend().clone());
     let answer = call.off_thread(view, move |archive| {
         let signer = find(archive, space.as_ref(), &name)?;
         describe(archive, backend.genesis(), signer)
@@ -98,7 +98,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
 pub(crate) async fn jwks(call: &Call) -> HandlerResult {
     let name = parse_name(call.param())?;
     let view = call.read(call.query()?.finish()?).await?;
-    let (index, space) = (view.index, own_space(call));
+    let (index, space) = (view.index, call.own_space());
     let cluster = call.backend().genesis().cluster_id();
     let answer = call.off_thread(view, move |archive| {
         let (id, signer) = match name.as_str() {
@@ -153,11 +153,6 @@ pub(crate) async fn signature(call: &Call) -> HandlerResult {
         // The notification came from this node, so its own state is recent enough.
         consistency = Consistency::Stale;
     }
-}
-
-fn own_space(call: &Call) -> Option<SpaceId> {
-    let read_access = call.read_access();
-    read_access.only.unwrap_or(read_access.own)
 }
 
 fn unknown(name: &str) -> Problem {

@@ -1,8 +1,8 @@
-//! The verdict of a proposal.
+//! The verdicts of a proposal and of a space.
 
-use aegis_answers::{ProblemDocument, schema};
+use aegis_answers::{PAGE_ITEMS_MAX, ProblemDocument, schema};
 use aegis_ledger::query::{self, Finality};
-use aegis_ledger::{ProblemCode, ProposalRecord, Record as _, Refusal};
+use aegis_ledger::{Archive, ProblemCode, ProposalRecord, Record as _, Refusal};
 
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;
@@ -51,9 +51,12 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let long_poll = LongPoll::begin(call, no, &mut parameters)?;
     let mut consistency = parameters.finish()?;
     loop {
-        let (change, mut heads) = (long_poll.subscribe(), call.backend().verdict_heads());
+        let (change, mut heads) = (long_poll.subscribe(), call.backend().verdict_changes());
         heads.mark_unchanged();
-        let view = call.read(consistency).await?;
+        let view = call.read_unfiltered(consistency).await?;
+        if !call.read_access().sees(query::space_of(&*view.archive, no)?.as_ref()) {
+            return Err(Refusal::unknown_proposal(no).into());
+        }
         if let Some(file) = query::verdict_file(&*view.archive, call.backend().genesis(), no)? {
             let body = serde_json::to_vec(&file).expect("a verdict file has only text keys");
             return Ok(Reply::bytes("application/json", body).at(view.index));
@@ -69,6 +72,54 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         if !goes_on {
             return Err(no_verdict(&record, finality));
         }
+        consistency = Consistency::Stale;
+    }
+}
+
+/// List verdicts
+///
+/// The signed verdicts of the caller's space, in their order, with their documents. The proof of the last one covers the
+/// page. docs/formats/verdict.md says how to verify it.
+///
+/// With `wait`, the node answers once there is a verdict after `after`, or the time is over.
+#[utoipa::path(
+    get,
+    path = aegis_answers::results::VERDICTS.template(),
+    operation_id = "list_verdicts",
+    tag = "results",
+    params(
+        ("after" = Option<u64>, Query, description = "The number of the last verdict that the caller has", maximum = 9_007_199_254_740_991_u64),
+        ("limit" = Option<u32>, Query, description = "The most verdicts in the page", minimum = 1, maximum = 1000),
+        ("wait" = inline(Option<schema::Seconds>), Query, description = "How long to wait for a verdict, at most 60 s"),
+        super::parameters::ConsistencyParameter,
+    ),
+    responses((
+        status = 200, description = "A page of verdicts", body = std::collections::BTreeMap<String, serde_json::Value>,
+        example = json!({"incarnation": "0", "history": [], "previous": null, "verdicts": []}),
+    )),
+)]
+pub(crate) async fn list(call: &Call) -> HandlerResult {
+    let mut parameters = call.query()?;
+    let after = parameters.take_parsed("after", "the number of a verdict", |text| text.parse::<u64>().ok())?;
+    let is_limit = |limit: &usize| (1..=PAGE_ITEMS_MAX).contains(limit);
+    let limit =
+        parameters.take_parsed("limit", "a number from 1 to 1000", |text| text.parse().ok().filter(is_limit))?;
+    let (after, limit) = (after.unwrap_or(0), limit.unwrap_or(PAGE_ITEMS_MAX));
+    let long_poll = LongPoll::of_query(call, &mut parameters)?;
+    let (mut consistency, mut change) = (parameters.finish()?, call.backend().verdict_changes());
+    loop {
+        change.mark_unchanged();
+        let view = call.read_for_own_space(consistency).await?;
+        let (space, backend) = (call.own_space(), call.backend().clone());
+        // A caller that has more verdicts than there are must learn of the restore at once.
+        if query::signed_verdicts(&*view.archive, space.as_ref())? != after || long_poll.is_over() {
+            let page = move |archive: &dyn Archive| {
+                Ok(query::verdict_page(archive, backend.genesis(), space.as_ref(), after, limit)?)
+            };
+            return call.answer_from(view, page).await;
+        }
+        drop(view);
+        long_poll.wait_for(&mut change).await;
         consistency = Consistency::Stale;
     }
 }

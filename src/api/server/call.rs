@@ -8,7 +8,7 @@ use aegis_crypto::{Hasher, JsonLimits, from_slice_strict};
 use aegis_http::Holder;
 use aegis_ledger::{
     AgentId, Archive, Command, DEFAULT_SPACE, ErasureNo, LogIndex, Name, Ordered, Principal, ProblemCode, ProposalNo,
-    ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId,
+    ReadAccess, Receipt, Record as _, Refusal, SpaceId, SpaceRecord, TokenNo, Visible, VoteId,
 };
 use bytes::Bytes;
 use http::header::AUTHORIZATION;
@@ -223,7 +223,8 @@ impl Call {
         }
         let names = &self.service().space_names;
         names.update(&*view.archive)?;
-        let space = names.find(&*view.archive, name)?.filter(|space| read_access.sees(Some(space)));
+        let by_id = name.as_str().parse().ok().map(|id| SpaceRecord::read(&*view.archive, &id)).transpose()?.flatten();
+        let space = by_id.or(names.find(&*view.archive, name)?).filter(|space| read_access.sees(Some(space)));
         let unknown = || Problem::unknown_space(name);
         Ok(Some(space.ok_or_else(unknown)?.id))
     }
@@ -231,6 +232,23 @@ impl Call {
     /// What the caller may read. Call `read` first, which finds this out.
     pub(crate) fn read_access(&self) -> ReadAccess {
         self.read_access.get().cloned().unwrap_or_default()
+    }
+
+    /// The space in the parameter `space`, or else the caller's. Call `read` first.
+    pub(crate) fn own_space(&self) -> Option<SpaceId> {
+        let read_access = self.read_access.get()?;
+        read_access.only.as_ref().unwrap_or(&read_access.own).clone()
+    }
+
+    /// Like [`Self::read_unfiltered`], for a caller who may read its [own space](Self::own_space). Proofs need this view,
+    /// since the changes of the committee belong to `default`.
+    pub(crate) async fn read_for_own_space(&self, consistency: Consistency) -> Result<LedgerView, Problem> {
+        let view = self.read_unfiltered(consistency).await?;
+        let space = self.own_space().map(|id| SpaceRecord::read(&*view.archive, &id)).transpose()?.flatten();
+        if self.read_access().sees(space.as_ref()) {
+            return Ok(view);
+        }
+        Err(Problem::unknown_space(self.own_space().as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str)))
     }
 
     /// Runs a large read, and returns the result as JSON.

@@ -187,7 +187,10 @@ macro_rules! cursor {
     };
 }
 
+pub(crate) type ParameterVersionNo = u64;
+
 cursor! {
+    ParameterVersionNo = "versions"
     ProposalNo = "proposals"
     AgentId = "agents"
     VoteId = "votes"

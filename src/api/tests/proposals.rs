@@ -117,7 +117,7 @@ async fn results_show_how_a_vote_was_decided() {
     assert_eq!(
         running,
         json!({
-            "outcome": null, "carried": false, "pending": true,
+            "outcome": null, "carried": false, "pending": true, "final": false,
             "requirement": {"comparison": "more_than", "share": "0.5", "of": "for_and_against"},
             "proposal_id": proposal,
             "results": {

@@ -12,6 +12,7 @@ use crate::drafts::{draft, shared};
 use crate::operator::{
     agent, committee, doctor, enrolment, init, notify, restore, serve, snapshot, space, status, token,
 };
+use crate::services::{follow, parameter};
 use crate::signing::{seal, signer};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::{block_on, block_on_reader};
@@ -95,6 +96,12 @@ pub(crate) enum CliCommand {
     Proposal(ProposalNoun),
     /// Verify the result of a vote offline
     Verify(verify::VerifyArgs),
+    /// Propose, read and watch values that only votes can set
+    #[command(subcommand)]
+    Parameter(parameter::ParameterCommand),
+    /// Follow the final decisions of a space
+    #[command(subcommand)]
+    Verdict(follow::VerdictCommand),
     /// Show and change the rules that decide proposals
     #[command(subcommand)]
     Policy(policy::PolicyCommand),
@@ -192,6 +199,8 @@ impl CliCommand {
             | Self::Election(_)
             | Self::Act(_)
             | Self::Policy(_)
+            | Self::Parameter(_)
+            | Self::Verdict(_)
             | Self::Panel(_)
             | Self::Analysis(_)
             | Self::Bench(_) => &[],
@@ -228,6 +237,8 @@ impl CliCommand {
             Self::Results(args) => block_on(results::run(context, &args)),
             Self::Search(args) => block_on(search::run(context, &args)),
             Self::Proposal(noun) => noun.run(context),
+            Self::Parameter(command) => block_on(parameter::run(context, command)),
+            Self::Verdict(command) => block_on(follow::run(context, &command)),
             Self::Policy(command) => block_on(policy::run(context, &command)),
             Self::Panel(command) => command.run(context),
             Self::Analysis(args) => block_on(analysis::run(context, &args)),

@@ -5,10 +5,11 @@ use clap::{Arg, Command};
 use super::args::Args;
 
 /// The commands in the order of `aegis --help`.
-pub(crate) const GROUPS: [(&str, &[&str]); 8] = [
+pub(crate) const GROUPS: [(&str, &[&str]); 9] = [
     ("Run a cluster", &["dev", "init", "serve", "status", "doctor", "cluster", "snapshot", "restore"]),
     ("Propose and vote", &["keygen", "agent", "token", "propose", "vote", "results", "proposal", "verify"]),
     ("Do more with votes", &["ui", "search", "policy", "delegation", "meeting", "election"]),
+    ("Act on decisions", &["parameter", "verdict"]),
     ("Manage members", &["registrar", "join", "space", "federation", "erasure"]),
     ("Work together", &["draft", "shared", "panel"]),
     ("Ask for approval", &["gate", "approval", "notify", "mcp", "signer"]),

@@ -3,8 +3,8 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
-use aegis_answers::agents::{self, Agent, AgentRegistered};
-use aegis_client::{Client, CommandSigner, NewAgent, home};
+use aegis_answers::agents::{self, Agent, AgentRegistered, AgentRegistration};
+use aegis_client::{Client, CommandSigner, NewAgent, RegistrationRequest, home, trusted};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
 use aegis_explain::time::parse_moment;
@@ -22,11 +22,13 @@ use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::connection::space::changed_agent;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::table::TextTable;
-use crate::terminal::thumbprint;
+use crate::terminal::{text_file, thumbprint};
 use crate::voter::acts::give;
 use crate::voter::approvals::confirm_touched;
 
+const REQUEST_BYTES_MAX: usize = 64 * 1024;
 /// Fields of an agent that only programs need. `aegis agent show` leaves them out.
 const MEMBERS_NOT_SHOWN: [&str; 3] = ["attestation", "proof", "public_key"];
 
@@ -34,6 +36,8 @@ const MEMBERS_NOT_SHOWN: [&str; 3] = ["attestation", "proof", "public_key"];
 pub(crate) enum AgentCommand {
     /// Register an agent
     Register(RegisterArgs),
+    /// Print a signed request with which an operator can register you, without your private key
+    Request(RequestArgs),
     /// List agents
     ///
     /// The list does not include removed guests, such as the voters of `aegis election import`.
@@ -103,6 +107,36 @@ pub(crate) enum AgentCommand {
 
 #[derive(Debug, Args)]
 pub(crate) struct RegisterArgs {
+    #[command(flatten)]
+    agent: AgentFlags,
+    /// The agent's private key, which is not sent (PKCS#8 PEM, mode 0600)
+    #[arg(long, value_name = "FILE", required_unless_present = "request")]
+    key: Option<PathBuf>,
+    /// The file from `aegis agent request`, in place of --key; - is standard input
+    ///
+    /// If it asks for the type human or oracle, or for another weight than 1, confirm that with --type or --weight.
+    #[arg(long, value_name = "FILE", conflicts_with = "key")]
+    request: Option<PathBuf>,
+    /// The registrar's private key, which attests the agent, and is not sent; with a committee by default registrar.pem beside
+    /// the token file
+    #[arg(long, value_name = "FILE", env = REGISTRAR_KEY)]
+    registrar_key: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct RequestArgs {
+    #[command(flatten)]
+    agent: AgentFlags,
+    /// Your private key, which is not sent (PKCS#8 PEM, mode 0600)
+    #[arg(long, value_name = "FILE")]
+    key: PathBuf,
+    /// The cluster's genesis document; with it, and the id of the space as --space, no node is asked
+    #[arg(genesis())]
+    genesis: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+struct AgentFlags {
     /// The agent's id: letters, digits and . _ : - (with --space, it is random if you leave it out)
     id: Option<AgentId>,
     /// The agent's name; by default its id
@@ -114,13 +148,32 @@ pub(crate) struct RegisterArgs {
     /// The agent's voting weight; with 0 it is a guest, who votes only where a proposal names it
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(0..=i64::from(WEIGHT_MAX)))]
     weight: u32,
-    /// The agent's private key, which is not sent (PKCS#8 PEM, mode 0600)
-    #[arg(long, value_name = "FILE")]
-    key: PathBuf,
-    /// The registrar's private key, which attests the agent, and is not sent; with a committee by default registrar.pem beside
-    /// the token file
-    #[arg(long, value_name = "FILE", env = REGISTRAR_KEY)]
-    registrar_key: Option<PathBuf>,
+}
+
+impl AgentFlags {
+    async fn agent(&self, client: &Client) -> Result<NewAgent, Failure> {
+        let id = home::new_id(client, self.id.as_ref()).await?;
+        let name = self.name.clone().unwrap_or_else(|| self.id.as_ref().unwrap_or(&id).to_string());
+        Ok(NewAgent { name, id, agent_type: self.kind.into(), weight: self.weight })
+    }
+
+    /// Refuses a request that asks for more than the operator has typed.
+    async fn check(&self, client: &Client, asked: &AgentRegistration) -> Result<(), Failure> {
+        let (id, space) = (&asked.agent_id, home::current(client).await?);
+        let is_program = matches!(asked.r#type, AgentType::Llm | AgentType::System);
+        let what = if home::of_agent(client, id).await? != space {
+            "is for another space; name it with --space".to_owned()
+        } else if self.id.is_some() && home::new_id(client, self.id.as_ref()).await? != *id {
+            "has another id than the one that you have typed".to_owned()
+        } else if asked.weight != self.weight {
+            format!("asks for the weight {0}; confirm that with --weight {0}", asked.weight)
+        } else if asked.r#type != self.kind.into() && !(is_program && self.kind == AgentKind::Llm) {
+            format!("asks for the type {0}; confirm that with --type {0}", asked.r#type.as_str())
+        } else {
+            return Ok(());
+        };
+        Err(Failure::say(Exit::Usage, format_args!("the request of {id} {what}")))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -176,6 +229,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
     let client = context.client()?;
     match command {
         AgentCommand::Register(args) => register(context, &client, args).await,
+        AgentCommand::Request(args) => request(context, &client, args).await,
         AgentCommand::List => list(context, &client).await,
         AgentCommand::Show { id } => {
             let id = home::agent(&client, id).await?;
@@ -282,35 +336,45 @@ async fn guests_of(client: &Client, host: &AgentId) -> Result<Vec<AgentId>, Fail
     Ok(ids.filter(is_guest).collect())
 }
 
-async fn register(context: &mut Context<'_>, client: &Client, args: &RegisterArgs) -> Result<(), Failure> {
+async fn request(context: &mut Context<'_>, client: &Client, args: &RequestArgs) -> Result<(), Failure> {
     let key = secret::read_key(&args.key).map_err(Failure::failed)?;
-    let id = home::new_id(client, args.id.as_ref()).await?;
-    let named = args.name.clone().or(args.id.as_ref().map(ToString::to_string));
-    let agent = NewAgent {
-        name: named.unwrap_or_else(|| id.to_string()),
-        id,
-        agent_type: args.kind.into(),
-        weight: args.weight,
+    let cluster_id = match &args.genesis {
+        Some(path) => trusted::cluster_of(path)?,
+        None => client.cluster_id().await?,
     };
+    context.console.deliver_json(&args.agent.agent(client).await?.request(cluster_id, &key))
+}
+
+async fn register(context: &mut Context<'_>, client: &Client, args: &RegisterArgs) -> Result<(), Failure> {
+    let key = args.key.as_deref().map(secret::read_key).transpose().map_err(Failure::failed)?;
     let needs_key = args.registrar_key.is_none() && client.has_committee(&client.genesis().await?).await?;
     let beside = context.global.token_file.as_deref().map(|token| secret::parent(token).join(REGISTRAR_KEY_FILE));
     let registrar_key = args.registrar_key.clone().or(beside.filter(|file| needs_key && file.exists()));
-    let body = match &registrar_key {
-        Some(path) => {
-            let registrar = secret::read_key(path).map_err(Failure::failed)?;
-            agent.attested(client.cluster_id().await?, &registrar, &key)
-        }
-        None => agent.unattested(key.public().into()),
+    let registrar = registrar_key.as_deref().map(secret::read_key).transpose().map_err(Failure::failed)?;
+    let cluster_id = client.cluster_id().await?;
+    let mut request = match (key, &args.request) {
+        (Some(key), _) => args.agent.agent(client).await?.request(cluster_id, &key),
+        (None, path) => read_request(path.as_deref().expect("clap requires one of the two"))?,
     };
+    request.name = args.agent.name.clone().unwrap_or(request.name);
+    let body = request.accept(cluster_id, registrar.as_ref())?;
+    if args.request.is_some() {
+        args.agent.check(client, &body).await?;
+    }
     let receipt = client.register(&body).await?;
     if needs_key && registrar_key.is_none() {
         warn_unattested(context, &receipt);
     }
-    if args.weight > 1 {
+    if body.weight > 1 {
         tell_if_heads_count(context, client, &receipt).await?;
     }
     let attested = if receipt.attested { "attested" } else { "not attested" };
     context.console.show_answer(&receipt.raw, format_args!("{} {attested}\nkid {}", receipt.agent_id, receipt.kid))
+}
+
+fn read_request(path: &Path) -> Result<RegistrationRequest, Failure> {
+    let what = format!("{} is not what `aegis agent request` prints", text_file::name_of(path));
+    serde_json::from_str(&text_file::read(path, REQUEST_BYTES_MAX)?).map_err(Failure::context(what))
 }
 
 async fn tell_if_heads_count(

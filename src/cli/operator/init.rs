@@ -8,8 +8,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount};
+use aegis_ledger::{AgentId, RuleSet};
 use aegis_offline::folder::{
-    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address,
+    Charter, ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address,
 };
 use clap::Args;
 use serde_json::json;
@@ -23,6 +24,7 @@ use crate::operator::taken_settings::Succession;
 use crate::operator::tolerance::tolerance;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
+use crate::terminal::options::rule_set;
 
 /// With `--committee`, a cluster of this many voting nodes gets a witness. Its committee then has four seats, which tolerate
 /// one dishonest member.
@@ -56,6 +58,13 @@ pub(crate) struct InitArgs {
     /// Let strangers read everything outside of private spaces, such as who voted how
     #[arg(long, conflicts_with_all = ["existing", "renew", "renew_authority"])]
     public: bool,
+    /// The rules for votes: `people`, the default, get a week, with appeals and a delay; `services` get five minutes, and the result at once
+    #[arg(long, value_parser = rule_set(), conflicts_with_all = ["existing", "renew", "renew_authority"])]
+    rules: Option<RuleSet>,
+    /// The agents who vote on changes of the cluster, like ann,ben,cyd, once all of them are registered; by default all
+    /// members of `default`
+    #[arg(long, value_name = "IDS", value_delimiter = ',', conflicts_with_all = ["existing", "renew", "renew_authority"])]
+    deciders: Vec<AgentId>,
     /// The public key of a seat (a JWK), in the order of the nodes; repeat the option for each
     ///
     /// Run `aegis keygen seat-key.pem` on each node, so that no machine ever has the private keys of several seats.
@@ -163,10 +172,16 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         }
         node.zone = args.zones.get(at).cloned();
     }
-    let count = args.administrators;
+    let (count, rules) = (args.administrators, args.rules.unwrap_or(RuleSet::People));
+    let charter = Charter {
+        name: args.name.clone(),
+        administrators: count,
+        rules,
+        deciders: args.deciders.iter().cloned().collect(),
+    };
     let (folder, cluster_id) = match begun {
         Some(folder) => (folder.clone(), folder.read_genesis()?.cluster_id()),
-        None => ClusterFolder::create(&args.dir, &args.name, count, &plan)?,
+        None => ClusterFolder::create(&args.dir, &charter, &plan)?,
     };
     let administrators = folder.administrator_keys(count);
     warn(context, &plan);
@@ -235,8 +250,22 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         };
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
+    console.line(format_args!("\n{}", describe_rules(rules)));
     show_start(context, &folder, &plan, &args.own);
     Ok(())
+}
+
+const fn describe_rules(rules: RuleSet) -> &'static str {
+    match rules {
+        RuleSet::People => {
+            "The rules are for people: a vote lasts a week, and a yes is final after four more days. From the first proposal\n\
+             on, only a vote can change them. For programs, create the cluster with --rules services instead."
+        }
+        RuleSet::Services => {
+            "The rules are for services: a vote lasts five minutes at most, and is final as soon as it is settled, without an\n\
+             appeal. It needs more than a third of its electors as supporters, and more than half for a parameter."
+        }
+    }
 }
 
 /// Prints the commands that start the nodes and show their state.

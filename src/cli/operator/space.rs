@@ -13,7 +13,7 @@ use aegis_client::{Answer, Client};
 use aegis_ledger::acts::{
     ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace, RenameSpace,
 };
-use aegis_ledger::{AgentId, Category, DEFAULT_SPACE, Name, Quota, Role, Standing};
+use aegis_ledger::{AgentId, Category, DEFAULT_SPACE, Name, Quota, Role, RuleSet, Standing};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
@@ -24,6 +24,7 @@ use crate::connection::orders::OrderSigner;
 use crate::connection::space::changed_agent;
 use crate::operator::agent;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::rule_set;
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
 use crate::voter::acts::{erasures, give, parse_category};
@@ -43,6 +44,10 @@ pub(crate) enum SpaceCommand {
         /// Let everybody read everything in the space
         #[arg(long)]
         public: bool,
+        /// The rules for votes: `people` get a week, with appeals and a delay; `services` get five minutes, and the result at
+        /// once. By default the space follows the cluster's policies
+        #[arg(long, value_parser = rule_set())]
+        rules: Option<RuleSet>,
         #[command(flatten)]
         limits: SpaceLimits,
         #[command(flatten)]
@@ -266,9 +271,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 format_args!("{did} {count} {agents} {to} the group {group}."),
             );
         }
-        SpaceCommand::Create { name, public, limits, by } => {
+        SpaceCommand::Create { name, public, rules, limits, by } => {
             let create = CreateSpace { space: name.clone(), public: *public };
             give(context, &client, by, create.into()).await?;
+            for (rules, category) in rules.iter().flat_map(|rules| Category::ALL.map(|category| (rules, category))) {
+                let choose = ChoosePolicy { space: name.clone(), category, policy: Some(rules.policy_name(category)) };
+                give(context, &client, by, choose.into()).await?;
+            }
             deciders::warn_if_missing(&mut context.console, &client).await;
             if limits.is_any() {
                 let limit = limits.into_command(name, Quota::default());

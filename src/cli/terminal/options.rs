@@ -4,7 +4,9 @@ use std::env;
 use std::ops::RangeInclusive;
 
 use aegis_explain::time::parse_seconds;
+use aegis_ledger::RuleSet;
 use clap::Arg;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 
 const GENESIS_VARIABLE: &str = "AEGIS_GENESIS";
 const DAY_S: u64 = 86_400;
@@ -16,6 +18,11 @@ pub(crate) trait SharedOption {
 
     /// Defines a duration with units. A bare number means seconds.
     fn seconds(self, range: RangeInclusive<u64>) -> Self;
+}
+
+pub(crate) fn rule_set() -> impl TypedValueParser<Value = RuleSet> {
+    let named = |word: String| RuleSet::ALL.into_iter().find(|rules| rules.as_str() == word).ok_or("unknown rules");
+    PossibleValuesParser::new(RuleSet::ALL.map(RuleSet::as_str)).try_map(named)
 }
 
 impl SharedOption for Arg {

@@ -8,7 +8,7 @@ use std::time::Duration;
 use aegis_client::{Client, Registrar};
 use aegis_files::secret;
 use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
-use aegis_offline::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
+use aegis_offline::folder::{Charter, ClusterFolder, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use rustix::process::{Signal, getpid, kill_process};
@@ -54,7 +54,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
         NodePlan { seating: NodeSeating::Trial, log_file: Some("aegis.log"), ..NodePlan::new(1, "127.0.0.1", ports) };
 
     let node = node.public();
-    let (folder, _) = ClusterFolder::create(temporary.path(), "dev", 1, std::slice::from_ref(&node))?;
+    let (folder, _) = ClusterFolder::create(temporary.path(), &Charter::named("dev"), std::slice::from_ref(&node))?;
     serve(context, &folder, &node, &args)?;
     temporary.close().map_err(Failure::context("cannot remove the temporary folder"))
 }

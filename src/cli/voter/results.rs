@@ -134,7 +134,7 @@ impl ResultSheetData {
             counts_heads(results).then(|| "The vote counts heads, not weights.".to_owned()),
             overruled(results).map(|text| text.to_string()),
             Some(plain(&Text::paragraph(rules_of_results(results)).to_string())).filter(|rules| !rules.is_empty()),
-            DocumentEffect::warning_of(text).map(|warning| warning.sentence().to_string()),
+            DocumentEffect::remark_of(text).map(|warning| warning.sentence().to_string()),
             HoldProgress::of(text, now).map(|hold| hold.in_local_time()),
             results.secret.then(|| format!("The vote is {SECRET_VOTE}.")),
             later_round(text).map(|why| why.sentence().to_string()),

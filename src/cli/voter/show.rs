@@ -103,11 +103,18 @@ fn render(
     }
     let labels = OptionLabels::of(text);
     let effect = &described.effect;
+    let has_outcome = text.state.conflict.is_some() || matches!(effect, DocumentEffect::Parameters { .. });
     if matches!(effect, DocumentEffect::Signer(_) | DocumentEffect::Action(_)) {
         put("effect", &effect.text());
     } else {
         let rows = [
-            ("effect", effect.remark().map(|remark| remark.to_string())),
+            (
+                "effect",
+                DocumentEffect::remark_of(text)
+                    .filter(|_| has_outcome)
+                    .or_else(|| effect.remark())
+                    .map(|it| it.to_string()),
+            ),
             ("action", text.action.clone()),
             ("target", text.target.clone()),
             ("content", content(&text.content, &labels)),

@@ -3,7 +3,8 @@
 use aegis_answers::governance::{
     self, Appeal, Delegation, Effectiveness, ElectorList, Evidence, PolicyInForce, PolicyList, ProposalElector, Setting,
 };
-use aegis_ledger::{AgentId, Name, ProposalNo, Scalar};
+use aegis_answers::parameters::{self, Parameter};
+use aegis_ledger::{AgentId, Name, ProposalNo};
 
 use crate::answer::Answer;
 use crate::error::ClientError;
@@ -21,8 +22,8 @@ impl Client {
     }
 
     /// Lists the parameters that decisions have set.
-    pub async fn parameters(&self) -> Result<Vec<Setting<Scalar>>, ClientError> {
-        self.read_all(&governance::PARAMETERS.target().largest_pages()).await
+    pub async fn parameters(&self) -> Result<Vec<Parameter>, ClientError> {
+        self.read_all(&parameters::LIST.target().largest_pages()).await
     }
 
     /// Lists the modules that decisions have enabled or disabled.

@@ -6,11 +6,13 @@ use aegis_answers::agents::AgentRegistration;
 use aegis_answers::proposals::BallotForm;
 use aegis_answers::votes::Vote;
 use aegis_crypto::claims::{AgentType, CommandClaims, OverrideClaims, ProposalClaims, RegistrationClaims, VoteClaims};
-use aegis_crypto::{Digest, Jwk, NumberText, SecretKey, Typ, jws};
+use aegis_crypto::{Digest, Jwk, Jws, NumberText, SecretKey, Typ, jws};
 use aegis_ledger::{AgentId, BallotAnswer, Choice, Name, Ordered, Principal};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use uuid::Uuid;
+
+use crate::error::ClientError;
 
 /// What a voter adds to a ballot form.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -143,16 +145,28 @@ impl NewAgent {
 
     /// The two statements that bind a key to the agent: the registrar's, and the key's own.
     pub fn binding(&self, cluster_id: Digest, registrar: &SecretKey, key: &SecretKey) -> (String, String) {
-        let claims = RegistrationClaims {
+        let claims = self.claims(cluster_id, key);
+        let signed_by = |signer| sign(Typ::REGISTRATION, signer, &claims);
+        (signed_by(registrar), signed_by(key))
+    }
+
+    /// The request with which the holder of a key asks an operator to register it.
+    pub fn request(&self, cluster_id: Digest, key: &SecretKey) -> RegistrationRequest {
+        RegistrationRequest {
+            name: self.name.clone(),
+            proof: sign(Typ::REGISTRATION, key, &self.claims(cluster_id, key)),
+        }
+    }
+
+    fn claims(&self, cluster_id: Digest, key: &SecretKey) -> RegistrationClaims {
+        RegistrationClaims {
             aud: cluster_id,
             agent_id: self.id.to_string(),
             agent_type: self.agent_type,
             weight: NumberText::from(u64::from(self.weight)),
             jwk: Jwk::from(key.public()),
             iat: Some(now_s()),
-        };
-        let signed_by = |signer| sign(Typ::REGISTRATION, signer, &claims);
-        (signed_by(registrar), signed_by(key))
+        }
     }
 
     /// The registration without an attestation.
@@ -166,6 +180,41 @@ impl NewAgent {
             attestation: None,
             proof: None,
         }
+    }
+}
+
+/// An agent's request to be registered. It has no secret.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegistrationRequest {
+    pub name: String,
+    /// The key's statement that it belongs to the agent.
+    pub proof: String,
+}
+
+impl RegistrationRequest {
+    /// Verifies the request, and returns the registration. With the registrar's key, it is attested.
+    pub fn accept(&self, cluster_id: Digest, registrar: Option<&SecretKey>) -> Result<AgentRegistration, ClientError> {
+        const DAMAGED: &str = "the request is damaged";
+        let proof =
+            Jws::parse(&self.proof, Typ::REGISTRATION, self.proof.len()).map_err(ClientError::context(DAMAGED))?;
+        let claims: RegistrationClaims = proof.claims().map_err(ClientError::context(DAMAGED))?;
+        proof.verify(claims.jwk.public_key()).map_err(ClientError::context(DAMAGED))?;
+        if claims.aud != cluster_id {
+            return Err(ClientError::invalid(format!(
+                "the request is for the cluster {}, not for {cluster_id}",
+                claims.aud
+            )));
+        }
+        let agent = NewAgent {
+            id: claims.agent_id.parse().map_err(ClientError::context(DAMAGED))?,
+            name: self.name.clone(),
+            agent_type: claims.agent_type,
+            weight: claims.weight.as_str().parse().map_err(ClientError::context(DAMAGED))?,
+        };
+        let attestation = registrar.map(|registrar| sign(Typ::REGISTRATION, registrar, &claims));
+        let proof = attestation.is_some().then(|| self.proof.clone());
+        Ok(AgentRegistration { attestation, proof, ..agent.unattested(claims.jwk) })
     }
 }
 

@@ -127,3 +127,14 @@ fn hashes<N: SubtreeHashes>(nodes: &N, subtrees: Vec<Subtree>) -> Result<Vec<Dig
     let hashes = subtrees.into_iter().rev().map(|tree| tree.hash(nodes));
     hashes.collect::<Result<_, _>>().map_err(ProveError::Nodes)
 }
+
+/// The leaf hashes of a small tree.
+impl SubtreeHashes for Vec<Digest> {
+    type Error = std::convert::Infallible;
+
+    fn node(&self, level: u8, index: u64) -> Result<Digest, Self::Error> {
+        let len = 1_usize.checked_shl(level.into()).unwrap_or(usize::MAX);
+        let leaves = self.chunks(len).nth(usize::try_from(index).unwrap_or(usize::MAX));
+        Ok(super::root_of_hashes(leaves.unwrap_or_default()))
+    }
+}

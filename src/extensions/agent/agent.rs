@@ -156,6 +156,10 @@ impl ModelAgent {
                 let proposal: NewProposal = read(name, arguments)?;
                 Ok(self.submit(&proposal.document().map_err(wrong)?.to_string(), None).await?)
             }
+            "parameter" => match read::<crate::parameters::ParameterAction>(name, arguments)? {
+                asked if asked.action == "propose" => self.submit(&asked.document(&self.client).await?, None).await,
+                asked => asked.read(&self.client, &self.id, &self.trust).await,
+            },
             "look_up" => {
                 let LookedUp { id } = read(name, arguments)?;
                 let shown = match self.approval(&id).await? {

@@ -10,6 +10,7 @@ mod agent;
 mod arguments;
 mod drafts;
 mod error;
+mod parameters;
 mod reading;
 mod run;
 mod tools;

@@ -8,6 +8,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use super::drafts::{DraftAction, DraftLookup, SharedAction};
+use super::parameters::ParameterAction;
 
 /// The permissions of a model beyond reading and making requests.
 #[derive(Clone, Copy, Debug)]
@@ -140,7 +141,7 @@ const ANSWER_APPROVAL: &str = "answer_approval";
 pub(super) const DRAFT_TOOLS: [&str; 3] = ["read_draft", "change_draft", "shared"];
 
 /// Every tool, the most important ones first.
-static TOOLS: LazyLock<[Tool; 13]> = LazyLock::new(|| {
+static TOOLS: LazyLock<[Tool; 14]> = LazyLock::new(|| {
     let reads = || ToolAnnotations::new().read_only(true).open_world(false);
     let adds = || ToolAnnotations::new().destructive(false).open_world(false);
     [
@@ -183,6 +184,11 @@ static TOOLS: LazyLock<[Tool; 13]> = LazyLock::new(|| {
             reads(),
         ),
         tool::<Browsed>("browse", "List proposals, pending approvals or agents.", reads()),
+        tool::<ParameterAction>(
+            "parameter",
+            "Read the values that the votes of your space have set, or open a vote on a new one. Only get verifies a value.",
+            adds(),
+        ),
         tool::<DraftLookup>(
             "read_draft",
             "Read a draft with its suggestions and comments, list the drafts, or read the comments on a proposal.",

@@ -110,6 +110,8 @@ mod tests {
         let jwk = |seed| Jwk::from(SecretKey::from_seed(&[seed; 32]).public());
         let seat = |seat: u8| GenesisSeat { seat: seat.into(), name: format!("node-{seat}"), public_key: jwk(seat) };
         let document = GenesisDocument {
+            rules: None,
+            deciders: std::collections::BTreeSet::new(),
             version: Genesis::VERSION,
             name: "trial".into(),
             created_at: "2027-01-01T00:00:00Z".into(),

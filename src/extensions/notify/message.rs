@@ -53,6 +53,7 @@ kinds! {
     ErasureOrdered = "erasure.ordered", of "erasure_ordered";
     TextsErased = "texts.erased", of "texts_erased";
     CommitteeFounded = "committee.founded", of "committee_founded";
+    ClusterRestored = "cluster.restored", of "cluster_restored";
 }
 
 /// A message to a webhook.

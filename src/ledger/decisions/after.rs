@@ -10,12 +10,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::approvals::check_required_rule;
 use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input, written};
-use crate::documents::{ProposalSettings, UndoRecord, read_document};
+use crate::documents::{ProposalSettings, read_document};
 use crate::memory::{Ledger, SignerEffect};
 use crate::refusals::{OracleTask, Reason, Receipt, Refusal};
 use crate::tables::{
-    AfterRestore, ArchiveError, ClosingRecord, CommandError, CommandResult, CommitteeChange, Effect, GivenKeyBallots,
-    ProposalRecord, SignerUse, Tally, Transaction, key, outcome_of, record,
+    AfterRestore, ArchiveError, ChangesRecord, ClosingRecord, CommandError, CommandResult, CommitteeChange, Effect,
+    GivenKeyBallots, ProposalRecord, SignerUse, Tally, Transaction, UndoRecord, key, outcome_of, record,
 };
 use crate::types::{
     AuthorizedGroup, Category, LedgerTime, Level, Ordinal, Outcome, Principal, ProposalNo, ProposalType, RoundCause,
@@ -314,8 +314,11 @@ impl Ledger {
         let no = record.no;
         let undo = tx.read::<UndoRecord>(no)?;
         if let Some(undo) = undo.filter(|_| record.executed_at.is_some()) {
+            let is_replaced = tx.decision_after(no)?.is_some();
             tx.remove::<UndoRecord>(no);
-            self.apply_effect(tx, no, undo.effect)?;
+            if !is_replaced {
+                self.apply_effect(tx, no, undo.effect)?;
+            }
             let payload = Digest::of(no.to_string());
             let space = tx.space_of(record.no)?;
             self.add_audit_entry(tx, "system", "compensation", payload, "ok", space);
@@ -330,6 +333,10 @@ impl Ledger {
         let Some(effect) = record.effect.clone() else {
             return Ok(());
         };
+        if let Some(later) = tx.conflict_of(no, &effect)? {
+            tx.put(no, &ChangesRecord { conflict: Some(later), ..ChangesRecord::default() });
+            return Ok(());
+        }
         if self.core.level.records_executions() {
             let space = tx.space_of(record.no)?;
             self.add_audit_entry(tx, "system", "execution", record.digest, "ok", space);

@@ -4,7 +4,8 @@
 //! | --- | --- | --- |
 //! | `configuration_change` | `{"committee": {...}}` | changes a seat of the committee, see [`CommitteeChange`] |
 //! | `configuration_change` | `report_weights` | sets the weights for the reports of oracles |
-//! | `configuration_change` | any other fields | sets the parameters with these names |
+//! | `configuration_change` | `{"parameters": {...}}` | sets [parameters](ParameterChange) of its space; from level 10 on |
+//! | `configuration_change` | any other fields | sets the parameters of `default` with these names |
 //! | `configuration_change` | `{"deciders": ["ann", "ben"]}` | replaces the cluster's [deciders](crate::DecidersRecord); from level 3 on |
 //! | `configuration_change` | `{"meeting_rules": {...}}` | sets the [rules for meetings](MeetingRules) of its space; from level 7 on |
 //! | `policy_update` | `{"policy": {...}}` | installs the next version of a [policy](Policy), which must be complete |
@@ -21,35 +22,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_crypto::{JsonLimits, from_slice_strict};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use serde_json::value::RawValue;
 
 use crate::authority::ArgumentValue;
 use crate::documents::Document;
-use crate::memory::{
-    KEEP_OLD_KEY_PARAMETER, Ledger, SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, is_true,
-};
+use crate::documents::parameters::{PARAMETERS_FIELD, PARAMETERS_MAX};
+use crate::memory::{Ledger, SIGNING_KEY_PARAMETER};
 use crate::refusals::{MeetingFault, Reason, Refusal};
 use crate::rules::{MEETING_RULES_FIELD, MeetingRules, Policy, REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::{
-    ArchiveError, CommandError, CommitteeChange, CommitteeRecord, Effect, Genesis, Record, SeatRecord, SettingRecord,
-    Transaction, key, record,
+    ArchiveError, CommandError, CommitteeChange, CommitteeRecord, Effect, Genesis, ParameterChange, Record, SeatRecord,
+    SettingRecord, Transaction, UndoRecord,
 };
 use crate::types::{AgentId, Category, Name, Ppb, ProposalNo, ProposalType, Scalar, Standing};
 
-/// The maximum number of parameters that a decision can set.
-const PARAMETERS_MAX: usize = 64;
 /// The maximum number of policies that a decision can install.
 const POLICIES_MAX: usize = 16;
-
-/// The information that is needed to undo a decision's changes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct UndoRecord {
-    /// The effect that restores the previous state.
-    pub effect: Effect,
-}
-
-record!(UndoRecord in Undo, "undo record", key::proposal(no: ProposalNo));
 
 /// The action that undoes the changes of a decision.
 const ROLLBACK: &str = "rollback";
@@ -99,6 +88,16 @@ impl Document {
         let is_change = self.change() == Some(LedgerChange::MeetingRules);
         let members = read::<RawMembers>("content", &self.content).ok().filter(|_| is_change)?;
         meeting_rules(&members).ok()?
+    }
+
+    /// Returns the change of parameters that the document proposes, if it has a valid one.
+    pub fn parameter_change(&self) -> Option<ParameterChange> {
+        let is_change = self.change() == Some(LedgerChange::Parameters);
+        let members = read::<RawMembers>("content", &self.content).ok().filter(|_| is_change)?;
+        match object_in(&members, PARAMETERS_FIELD) {
+            Some(_) => ParameterChange::parse(&self.content).ok(),
+            None => Some(ParameterChange::of_scalars(&scalars(members).ok()?)),
+        }
     }
 
     /// Returns the kind of change to the ledger that the document asks for, or `None` if its effects are outside the
@@ -172,6 +171,22 @@ fn meeting_rules(members: &RawMembers) -> Result<Option<MeetingRules>, Refusal> 
     rules.check().map(|()| Some(rules))
 }
 
+fn scalars(members: RawMembers) -> Result<Vec<(Name, Option<Scalar>)>, Refusal> {
+    if members.len() > PARAMETERS_MAX {
+        return Err(Refusal::invalid("content", Reason::Parameters { found: members.len(), max: PARAMETERS_MAX }));
+    }
+    let scalar = |(name, value): (String, Box<RawValue>)| {
+        let field = format!("content.{}", name.chars().take(80).collect::<String>());
+        let name: Name = name.parse().map_err(|_| Refusal::invalid(&field, Reason::ParameterName))?;
+        let value = match value.get() {
+            "null" => None,
+            text => Some(Scalar::parse(text).ok_or_else(|| Refusal::invalid(&field, Reason::ParameterValue))?),
+        };
+        Ok((name, value))
+    };
+    members.into_iter().map(scalar).collect()
+}
+
 /// The sources of power below level 9. Refusals list them, so they must stay the same.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -237,6 +252,9 @@ impl Ledger {
             return Ok(Some(Effect::Committee(change)));
         }
         let members: RawMembers = read("content", content)?;
+        if self.core.level.has_versions() && object_in(&members, PARAMETERS_FIELD).is_some() {
+            return Ok(Some(Effect::ParameterChange(ParameterChange::parse(content)?)));
+        }
         if let Some(deciders) = members.get("deciders")
             && self.core.level.has_deciders()
         {
@@ -262,21 +280,7 @@ impl Ledger {
                 sum => Err(Refusal::invalid("content.report_weights", Reason::SumOfWeights(sum))),
             };
         }
-        if members.len() > PARAMETERS_MAX {
-            let (found, max) = (members.len(), PARAMETERS_MAX);
-            let reason = Reason::Parameters { found, max };
-            return Err(Refusal::invalid("content", reason));
-        }
-        let mut parameters = Vec::with_capacity(members.len());
-        for (name, value) in members {
-            let field = format!("content.{}", name.chars().take(80).collect::<String>());
-            let name: Name = name.parse().map_err(|_| Refusal::invalid(&field, Reason::ParameterName))?;
-            let value = match value.get() {
-                "null" => None,
-                text => Some(Scalar::parse(text).ok_or_else(|| Refusal::invalid(&field, Reason::ParameterValue))?),
-            };
-            parameters.push((name, value));
-        }
+        let parameters = scalars(members)?;
         Ok((!parameters.is_empty()).then_some(Effect::Parameters(parameters)))
     }
 
@@ -343,24 +347,23 @@ impl Ledger {
         proposal: ProposalNo,
         effect: Effect,
     ) -> Result<Option<Effect>, ArchiveError> {
+        if self.core.level.has_versions() {
+            tx.record_decision(proposal, &effect)?;
+        }
         Ok(match effect {
             // The next epoch has already begun with the closing's certificate.
             Effect::Committee(_) => None,
+            Effect::ParameterChange(change) => {
+                Some(Effect::ParameterChange(self.set_parameters(tx, proposal, change)?))
+            }
+            Effect::Parameters(parameters) if self.core.level.has_versions() => {
+                let change = ParameterChange::of_scalars(&parameters);
+                Some(Effect::ParameterChange(self.set_parameters(tx, proposal, change)?))
+            }
             Effect::Parameters(parameters) => {
+                self.follow_own_parameters(tx, &ParameterChange::of_scalars(&parameters));
                 let mut before = Vec::with_capacity(parameters.len());
-                let keeps = |(name, value): &(Name, Option<Scalar>)| {
-                    name.as_str() == KEEP_OLD_KEY_PARAMETER && value.as_ref().is_some_and(is_true)
-                };
-                let keeps_old_key = self.core.level.tells_key_changes_apart() && parameters.iter().any(keeps);
                 for (name, value) in parameters {
-                    let is_allowed = value.as_ref().map(is_true);
-                    match name.as_str() {
-                        SECRET_BALLOTS_PARAMETER => self.key_stock.parameter = is_allowed,
-                        SIGNERS_PARAMETER => self.signers.parameter = is_allowed,
-                        SIGNING_KEY_PARAMETER if keeps_old_key => self.retire_signing_key(tx),
-                        SIGNING_KEY_PARAMETER => self.discard_signing_key(tx),
-                        _ => {}
-                    }
                     let was = set(tx, proposal, &name, value)?;
                     before.push((name, was));
                 }

@@ -5,7 +5,7 @@ use crate::memory::{CategoryRecord, Ledger, PolicyRecord};
 use crate::refusals::{Reason, Receipt, Refusal};
 use crate::rules::Policy;
 use crate::tables::{AfterRestore, CommandResult, Transaction};
-use crate::types::{AgentId, AuthorizedGroup, Category, DEFAULT_SPACE, Level, Name, ProposalNo};
+use crate::types::{AgentId, AuthorizedGroup, Category, DEFAULT_SPACE, Level, Name, ProposalNo, RuleSet};
 
 input! {
     /// Install a policy, a named set of rules for votes
@@ -132,6 +132,19 @@ impl Ledger {
     pub(crate) fn install_first_policies(&mut self, tx: &mut Transaction<'_>) {
         for policy in self.policies.upgrade(self.core.level) {
             self.install_policy(tx, policy, None);
+        }
+    }
+
+    /// Installs the policies for services under the names that are free. A new cluster uses them if its genesis says so.
+    pub(crate) fn install_rules_for_services(&mut self, tx: &mut Transaction<'_>) {
+        for (category, policy) in Category::ALL.into_iter().zip(Policy::all_for_services()) {
+            let name = policy.name.clone();
+            if self.policies.get(&name).is_none() {
+                self.install_policy(tx, policy, None);
+            }
+            if self.trust.rules == RuleSet::Services && self.core.proposals == 0 {
+                self.assign_policy(tx, category, name);
+            }
         }
     }
 

@@ -22,6 +22,7 @@ use aegis_crypto::{Digest, Hasher, Signatures};
 
 use crate::authority::{Caller, REQUEST_KEY_BYTES_MAX, RequestKey, forbidden, store_answer};
 use crate::documents::PreparedBallot;
+use crate::documents::parameters::give_versions_to_parameters;
 use crate::entry::command::BATCH_MAX;
 use crate::entry::prepared::leaves_digest;
 use crate::entry::{Command, Entry, Ordered};
@@ -98,6 +99,7 @@ impl Ledger {
             Some(answer) => answer,
             None => self.carry_out(&mut tx, entry, prepared)?,
         };
+        self.name_deciders_of_genesis(&mut tx);
         self.give_verdicts(&mut tx)?;
         self.store_votes(&mut tx);
         self.conduct.write(&mut tx);
@@ -233,6 +235,9 @@ impl Ledger {
         if self.core.level.ends_approvals_with_a_restore() {
             self.core.proposals_restored = self.core.proposals;
         }
+        if self.core.level.announces_restores() {
+            self.announce_restore(tx)?;
+        }
         self.resume_joint_keys(tx);
         Ok(Receipt::Done)
     }
@@ -263,6 +268,13 @@ impl Ledger {
             }
             if to.has_verdicts() && !before.has_verdicts() {
                 self.begin_verdicts(tx)?;
+            }
+            if to.has_rules_for_services() && !before.has_rules_for_services() {
+                self.install_rules_for_services(tx);
+            }
+            if to.has_versions() && !before.has_versions() {
+                tx.record_earlier_decisions()?;
+                give_versions_to_parameters(tx)?;
             }
         }
         Ok(Receipt::Done)

@@ -29,6 +29,7 @@ impl RowOwner {
                 let order = ErasureRecord::read(archive, *erasure)?;
                 order.map_or(Self::Default, |order| order.subject.into())
             }
+            EventKind::ClusterRestored { space, .. } => space.clone().map_or(Self::Default, Self::Space),
             event @ (EventKind::ProposalCreated { .. }
             | EventKind::VoteCast { .. }
             | EventKind::ProposalUpdated { .. }
@@ -113,6 +114,7 @@ impl RowKey {
             | Table::Truths
             | Table::AwaitedVerdicts
             | Table::Verdicts
+            | Table::Changes
             | Table::Answers
             | Table::Undo
             | Table::ProposalSettings
@@ -155,6 +157,10 @@ impl RowKey {
             | Table::VerdictSubtrees
             | Table::UnsignedHeads
             | Table::SignedHeads
+            | Table::ParameterValues
+            | Table::ParameterVersions
+            | Table::ParameterCounts
+            | Table::LastDecisions
             | Table::SpaceDeletions => Self::Space,
             Table::Spaces | Table::Looks => Self::SpaceId,
             Table::Agents | Table::AgentSummaries | Table::Invitations => Self::AgentId,

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use aegis_crypto::secret::JointKey;
 
 use crate::tables::{
-    Archive, ArchiveError, JointKeyRecord, KeyQueueRecord, KeyStage, Record, SettingRecord, Transaction,
+    Archive, ArchiveError, JointKeyRecord, KeyQueueRecord, KeyStage, ParameterRecord, Record, Transaction,
 };
-use crate::types::{ProposalNo, Scalar};
+use crate::types::ProposalNo;
 
 /// The parameter that allows secret votes. They stay an experiment until somebody outside the project has reviewed the
 /// proofs.
@@ -24,16 +24,11 @@ pub(crate) struct KeyStock {
 }
 
 /// Returns true if this value of an experiment's parameter allows the experiment.
-pub(crate) fn is_true(value: &Scalar) -> bool {
-    value.as_json() == "true"
-}
-
 impl KeyStock {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
-        let setting = SettingRecord::<Scalar>::read(archive, SECRET_BALLOTS_PARAMETER)?;
         let keys = JointKeyRecord::all(archive)?.into_iter().map(|it| (it.id.number, it)).collect();
         Ok(Self {
-            parameter: setting.map(|setting| is_true(&setting.value)),
+            parameter: ParameterRecord::flag(archive, SECRET_BALLOTS_PARAMETER)?,
             queue: KeyQueueRecord::read(archive, ())?.unwrap_or_default(),
             keys,
         })

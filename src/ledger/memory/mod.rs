@@ -12,7 +12,7 @@ pub(crate) mod support;
 pub(crate) mod tally;
 pub(crate) mod voting_rights;
 
-pub(crate) use key_stock::{SECRET_BALLOTS_PARAMETER, is_true};
+pub(crate) use key_stock::SECRET_BALLOTS_PARAMETER;
 pub(crate) use load::open_proposals;
 pub(crate) use poll::{HOPS_MAX, Poll};
 pub(crate) use signers::{

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::memory::is_true;
 use crate::tables::{
-    Archive, ArchiveError, Record, SettingRecord, SignerRecord, SignerUse, SignersStateRecord, SigningRecord,
+    Archive, ArchiveError, ParameterRecord, Record, SignerRecord, SignerUse, SignersStateRecord, SigningRecord,
     Transaction,
 };
-use crate::types::{LedgerTime, ProposalNo, Scalar, SignatureId};
+use crate::types::{LedgerTime, ProposalNo, SignatureId};
 
 /// The parameter that allows signers. They stay an experiment until somebody outside the project has reviewed them.
 pub const SIGNERS_PARAMETER: &str = "experiments.signers";
@@ -52,9 +51,8 @@ impl Signers {
 
     /// Reads everything except the unfinished signatures.
     pub(crate) fn read_settings(archive: &dyn Archive) -> Result<Self, ArchiveError> {
-        let setting = SettingRecord::<Scalar>::read(archive, SIGNERS_PARAMETER)?;
         Ok(Self {
-            parameter: setting.map(|setting| is_true(&setting.value)),
+            parameter: ParameterRecord::flag(archive, SIGNERS_PARAMETER)?,
             state: SignersStateRecord::read(archive, ())?.unwrap_or_default(),
             unfinished: BTreeMap::new(),
         })

@@ -169,7 +169,8 @@ impl FrozenTerms {
         let changes_cluster = self.safeguards.as_ref().filter(|_| applies)?.changes_cluster;
         let rights = self.elector_rights().filter(|_| edition == SafeguardEdition::Rights);
         let hold_ms = self.counting.hold_s.map_or(u64::MAX, |hold_s| hold_s.saturating_mul(1_000));
-        let is_short = !is_in_meeting && self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster);
+        let is_hasty = self.round_ms().min(hold_ms) < policy.fair_time_ms(changes_cluster);
+        let is_short = !is_in_meeting && (is_hasty || (rights.is_some() && policy.has_only_short_votes()));
         let is_short_removal = is_short && rights.is_some_and(|it| it.sanction == Some(Sanction::Removal));
         let for_removal = if is_short_removal { policy.share_needed().ceil_of(self.electorate_size) } else { 0 };
         let has_sides = self.options.is_empty();

@@ -14,13 +14,13 @@ use std::collections::BTreeMap;
 use aegis_crypto::{Jws, Typ};
 
 use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, input, written};
-use crate::documents::{Document, UndoRecord};
+use crate::documents::Document;
 use crate::memory::{DeciderList, DecidersRecord, Ledger, NextDeciders, SignedDeciderList};
 use crate::refusals::{Reason, Receipt, Refusal};
 use crate::rules::Policy;
 use crate::tables::{
     AfterRestore, Archive, ArchiveError, CommandResult, Effect, ElectorateRecord, ProposalRecord, Table, Tally,
-    Transaction, key,
+    Transaction, UndoRecord, key,
 };
 use crate::types::{AgentId, AgentNo, AuthorizedGroup, LedgerTime, Level, PowerSource, Ppb, ProposalNo};
 
@@ -421,6 +421,16 @@ impl Ledger {
         let before = record.named.replace(naming);
         self.store_deciders(tx, record);
         before.map(|before| before.deciders)
+    }
+
+    /// Names the deciders of the genesis document as soon as all of them can vote, unless others are named before.
+    pub(crate) fn name_deciders_of_genesis(&mut self, tx: &mut Transaction<'_>) {
+        let is_awaited = self.deciders.named.is_none() && !self.trust.deciders.is_empty();
+        if is_awaited && self.core.level.has_rules_for_services() && self.check_deciders(&self.trust.deciders).is_ok() {
+            let mut record = self.deciders.clone();
+            record.named = Some(DeciderList::of(self.trust.deciders.clone()));
+            self.store_deciders(tx, record);
+        }
     }
 
     /// Records that only deciders vote on a proposal.

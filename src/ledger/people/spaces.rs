@@ -12,7 +12,9 @@ use crate::documents::{Ballot, Document};
 use crate::memory::{ErasureSubject, Ledger, Quota, SpaceRecord};
 use crate::refusals::{DeletionFault, Limit, Reason, Receipt, Refusal};
 use crate::rules::Policy;
-use crate::tables::{AfterRestore, AgentSummary, CommandError, CommandResult, Effect, Transaction};
+use crate::tables::{
+    AfterRestore, AgentSummary, ArchiveError, CommandError, CommandResult, Effect, Transaction, UndoRecord,
+};
 use crate::types::{
     AgentId, AuthorizedGroup, Category, DEFAULT_SPACE, LedgerTime, Level, Name, Principal, Role, SpaceId,
 };
@@ -292,11 +294,21 @@ impl Ledger {
     }
 
     /// Refuses effects of a space's decision on anything outside the space.
-    pub(crate) fn check_effect_in(&self, space: &SpaceRecord, effect: Option<&Effect>) -> Result<(), Refusal> {
+    pub(crate) fn check_effect_in(
+        &self,
+        tx: &Transaction<'_>,
+        space: &SpaceRecord,
+        effect: Option<&Effect>,
+    ) -> Result<(), CommandError> {
+        let sets_parameters = |of| {
+            let undo = tx.read::<UndoRecord>(of)?;
+            Ok::<_, ArchiveError>(undo.is_some_and(|undo| matches!(undo.effect, Effect::ParameterChange(_))))
+        };
         match effect {
-            None | Some(Effect::MeetingRules(_)) => Ok(()),
+            None | Some(Effect::MeetingRules(_) | Effect::ParameterChange(_)) => Ok(()),
+            Some(Effect::Rollback(of)) if sets_parameters(*of)? => Ok(()),
             Some(Effect::Standing(id, _)) if self.spaces.space_of(id).is_some_and(|of| of.id == space.id) => Ok(()),
-            Some(_) => Err(Refusal::violation("space", Reason::OfTheCluster)),
+            Some(_) => Err(Refusal::violation("space", Reason::OfTheCluster).into()),
         }
     }
 

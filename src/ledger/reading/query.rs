@@ -26,6 +26,7 @@ mod meeting_steps;
 mod members;
 mod named;
 mod panel;
+mod parameters;
 mod reasons;
 mod requests;
 mod rows;
@@ -105,6 +106,7 @@ pub use meeting_steps::{ItemObstacle, ItemStep, ItemSteps, item_steps};
 pub use members::{invited_voters, voting_members};
 pub use named::named_proposals;
 pub use panel::panel;
+pub use parameters::{ParameterEvidence, conflict, parameter_evidence, parameter_history, parameters, replaced_values};
 pub use reasons::each_reason;
 pub use requests::{answer, receipt};
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
@@ -129,7 +131,7 @@ pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
 pub use statements::MeetingStatement;
 pub use stored_bytes::stored_bytes;
 pub use tree::{consistency_proof, inclusion_proof, tree_root};
-pub use verdicts::{Finality, finality, verdict_file};
+pub use verdicts::{Finality, finality, signed_verdicts, verdict_file, verdict_page};
 
 /// Returns the counters, the ledger time and the level.
 pub fn core(archive: &dyn Archive) -> Result<CoreRecord, ArchiveError> {

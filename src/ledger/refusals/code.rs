@@ -128,6 +128,7 @@ codes! {
     UnknownEpoch "unknown_epoch" 404 "The epoch has not begun."
     UnknownErasure "unknown_erasure" 404 "There is no such order to erase texts."
     UnknownMember "unknown_member" 404 "There is no such node."
+    UnknownParameter "unknown_parameter" 404 "No decision has set this parameter."
     UnknownPolicy "unknown_policy" 404 "There is no such policy."
     UnknownProposal "unknown_proposal" 404 "There is no such proposal, or the caller may not read it."
     UnknownSeat "unknown_seat" 404 "The committee has no such seat."

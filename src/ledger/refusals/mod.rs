@@ -10,6 +10,7 @@ pub(crate) mod format;
 pub(crate) mod invitation;
 pub(crate) mod meeting;
 pub(crate) mod moment;
+mod parameter;
 pub(crate) mod reason;
 pub(crate) mod refusal;
 pub(crate) mod signer;
@@ -27,6 +28,7 @@ pub(crate) use format::{
 pub(crate) use invitation::{INVITATION_RULE, InvitationFault};
 pub(crate) use meeting::MeetingFault;
 pub(crate) use moment::parse_time;
+pub(crate) use parameter::ParameterFault;
 pub(crate) use reason::{Limit, OracleTask, Reason, Unit};
 pub(crate) use refusal::{Ineligibility, Refusal};
 pub(crate) use signer::SignerFault;

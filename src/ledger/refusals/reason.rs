@@ -23,8 +23,8 @@ use serde::{Deserialize, Serialize};
 use self::phrases::{ask_again, choice_of, no_joint_key, own_space, possible_truths, rounds_text, together};
 pub(crate) use self::values::{Limit, OracleTask, OtherKey, Unit};
 use crate::refusals::{
-    CountingFault, DeletionFault, FormatFault, InvitationFault, MeetingFault, SignerFault, StandingFault, TierFault,
-    ZoneFault,
+    CountingFault, DeletionFault, FormatFault, InvitationFault, MeetingFault, ParameterFault, SignerFault,
+    StandingFault, TierFault, ZoneFault,
 };
 use crate::types::{
     AgentId, AuthorizedGroup, Category, Colour, ColourError, Condition, ErasureNo, Field, LedgerTime, LogoError,
@@ -732,6 +732,14 @@ pub enum Reason {
     UnprovedAbstention,
     #[error("cancel {0}, which belongs to its electors by now; ask a manager or an administrator")]
     CancelVoteOfElectors(ProposalNo),
+    #[error("{0}")]
+    Parameter(Box<ParameterFault>),
+}
+
+impl From<ParameterFault> for Reason {
+    fn from(fault: ParameterFault) -> Self {
+        Self::Parameter(Box::new(fault))
+    }
 }
 
 impl From<DeletionFault> for Reason {

@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::refusals::{Reason, Refusal};
 use crate::rules::ethics::EthicalRule;
 use crate::types::{
-    AgentId, Category, EarlyClose, Level, Method, Name, PowerSource, Ppb, Ratio, TakesOptions, Tie, decimal,
+    AgentId, Category, EarlyClose, Level, Method, Name, PowerSource, Ppb, Ratio, RuleSet, TakesOptions, Tie, decimal,
 };
 
 /// From this round on, the side with more power wins even if the threshold is missed.
@@ -223,6 +223,26 @@ impl Policy {
             open_proposals_per_author: 1_000,
             ..Self::initial(Category::Standard)
         }
+    }
+
+    /// The policy for programs: a vote of five minutes that ends when it is settled, with no appeal and no delay.
+    fn for_services(category: Category) -> Self {
+        let usual = Self::all_first(Level::LATEST).into_iter().find(|policy| policy.name == category.first_policy());
+        Self {
+            name: RuleSet::Services.policy_name(category),
+            voting_period_s: 300,
+            voting_period_min_s: VOTING_PERIOD_MIN_S,
+            early_close: EarlyClose::Settled,
+            vote_change: false,
+            appeal_window_s: 0,
+            implementation_delay_s: 0,
+            open_proposals_per_author: 1_000,
+            ..usual.expect("each category has a first policy")
+        }
+    }
+
+    pub(crate) fn all_for_services() -> [Self; Category::ALL.len()] {
+        Category::ALL.map(Self::for_services)
     }
 
     /// The policies that every genesis names.

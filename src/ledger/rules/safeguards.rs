@@ -38,6 +38,11 @@ impl Policy {
         let round_ms = round_ms(self.voting_period_s, self.max_rounds);
         if changes_cluster { round_ms } else { round_ms.min(DAY_MS) }
     }
+
+    /// Returns true if an elector who is away for an hour can neither vote nor appeal.
+    pub const fn has_only_short_votes(&self) -> bool {
+        self.voting_period_s < 3_600 && self.appeal_window_s == 0
+    }
 }
 
 /// Returns the least number that is more than a third of `all`.

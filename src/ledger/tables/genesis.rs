@@ -3,13 +3,15 @@
 //! It is a JSON file on every node. Its SHA-256 is the cluster's id. Every signed statement contains the id, so a
 //! statement for one cluster is invalid in another.
 
+use std::collections::BTreeSet;
+
 use aegis_crypto::committee::SEATS_MAX;
 use aegis_crypto::{Committee, CommitteeError, Digest, JsonError, JsonLimits, Jwk, Kid, from_slice_strict};
 use serde::{Deserialize, Serialize};
 
 use crate::rules::initial_policies_digest;
 use crate::tables::{CommitteeRecord, SeatRecord};
-use crate::types::{IdError, Ordinal, SeatName};
+use crate::types::{AgentId, IdError, Ordinal, RuleSet, SeatName};
 
 /// The parsed genesis document.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +33,12 @@ pub struct GenesisDocument {
     pub policies: Digest,
     /// The committee's first seats. Empty if there is no committee.
     pub committee: Vec<GenesisSeat>,
+    /// The rules with which the cluster begins, unless they are those for people.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rules: Option<RuleSet>,
+    /// The agents that become the deciders once they are registered.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub deciders: BTreeSet<AgentId>,
 }
 
 /// A seat of the committee.
@@ -121,6 +129,8 @@ impl Genesis {
             registrar: *document.registrar.public_key(),
             administrators: document.administrators.iter().map(|jwk| *jwk.public_key()).collect(),
             committee: None,
+            rules: document.rules.unwrap_or(RuleSet::People),
+            deciders: document.deciders.into_iter().collect(),
         };
         trust.committee = check_seats(document.committee, &trust)?;
         let committee = trust.committee.as_ref().map(CommitteeRecord::committee);
@@ -209,4 +219,6 @@ pub(crate) struct TrustRoot {
     pub(crate) administrators: Vec<aegis_crypto::PublicKey>,
     /// The committee of epoch 0.
     pub(crate) committee: Option<CommitteeRecord>,
+    pub(crate) rules: RuleSet,
+    pub(crate) deciders: Vec<AgentId>,
 }

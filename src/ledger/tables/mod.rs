@@ -24,17 +24,18 @@ pub(crate) use genesis::{Genesis, TrustRoot};
 pub(crate) use lists::PART_LEN;
 pub(crate) use record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord, Appellant,
-    AuthorSignature, BallotRecord, BallotRetentionRecord, BallotRule, Chore, ClosedVoting, ClosingRecord,
-    CommitteeChange, CommitteeRecord, CoreRecord, DeletedBallots, Departure, DepartureCause, DepartureRecord, Effect,
-    Elector, ElectorIndex, ElectorRights, ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord,
-    FormerSigningKey, FoundingRecord, FrozenTerms, GivenKeyBallots, INCLUSION_GRACE_MS, IgnoredDelegations,
-    InvalidShareRecord, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, LastCall, MeetingTerms, NoPower,
-    OmissionsRecord, OmittedBallot, OpenSession, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares,
-    ProposalRecord, Record, RecordedExport, Report, RequestRecord, RetiredKeyRecord, RoundRecord, SafeOwners,
-    Safeguards, Sanction, SeatRecord, SettingRecord, SignatureRecord, SignedOwnerChange, SignerRecord, SignerUse,
-    SignersStateRecord, SigningProgress, SigningRecord, SigningSessions, SlotRecord, SpaceDeletion, Stake,
-    SuspiciousPattern, Tally, ThresholdSignature, TimedKey, TokenGrant, TokenHolder, TokenRecord, UncertifiedRecord,
-    WaitingRound, key, record,
+    AuthorSignature, BallotRecord, BallotRetentionRecord, BallotRule, ChangesRecord, Chore, ClosedVoting,
+    ClosingRecord, CommitteeChange, CommitteeRecord, CoreRecord, DeletedBallots, Departure, DepartureCause,
+    DepartureRecord, Effect, Elector, ElectorIndex, ElectorRights, ElectorateRecord, EncryptedSum, EventRecord,
+    EvidenceRecord, FormerSigningKey, FoundingRecord, FrozenTerms, GivenKeyBallots, INCLUSION_GRACE_MS,
+    IgnoredDelegations, InvalidShareRecord, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, LastCall,
+    LastDecision, MeetingTerms, NoPower, OmissionsRecord, OmittedBallot, OpenSession, OrderSeqRecord, ParameterChange,
+    ParameterCount, ParameterRecord, ParameterVersion, PartialDecryptionsRecord, PreviousShares, ProposalRecord,
+    Record, RecordedExport, Report, RequestRecord, RetiredKeyRecord, RoundRecord, SafeOwners, Safeguards, Sanction,
+    SeatRecord, SettingRecord, SignatureRecord, SignedOwnerChange, SignerRecord, SignerUse, SignersStateRecord,
+    SigningProgress, SigningRecord, SigningSessions, SlotRecord, SpaceDeletion, Stake, SuspiciousPattern, Tally,
+    ThresholdSignature, TimedKey, TokenGrant, TokenHolder, TokenRecord, UncertifiedRecord, UndoRecord, WaitingRound,
+    key, record,
 };
 pub(crate) use space_index::{INDEXED, IndexProgress, IndexedRange, index_key};
 pub(crate) use statement::{Statement, VotingTerms, evidence_digest, objections_digest, text};

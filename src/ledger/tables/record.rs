@@ -16,6 +16,7 @@ mod event;
 mod joint_key;
 pub mod key;
 mod meeting;
+mod parameter;
 mod proposal;
 mod safeguards;
 mod setting;
@@ -44,6 +45,7 @@ pub use core::CoreRecord;
 pub use deletion::{BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion};
 pub use departure::{Departure, DepartureCause, DepartureRecord, IgnoredDelegations};
 pub use effect::Effect;
+pub use effect::{ChangesRecord, LastDecision, UndoRecord};
 pub(crate) use elector::ElectorIndex;
 pub use elector::{Elector, ElectorateRecord, NoPower};
 pub use event::EventRecord;
@@ -51,6 +53,7 @@ pub use joint_key::{
     EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, PreviousShares, WaitingRound,
 };
 pub use meeting::{LastCall, MeetingTerms};
+pub use parameter::{ParameterChange, ParameterCount, ParameterRecord, ParameterVersion};
 pub use proposal::{AuthorSignature, ClosedVoting, FrozenTerms, GivenKeyBallots, ProposalRecord, SignerUse, Tally};
 pub(crate) use safeguards::Sanction;
 pub use safeguards::{ElectorRights, Safeguards};

@@ -123,7 +123,7 @@ tables! {
         texts: Kept("verifiers need the rules"), answers: None, person: Omitted("a rule of the group"), restore: Compared;
     /// The policies that categories use, by category.
     Categories = 26, "categories", One, texts: None, answers: None, person: None, restore: Compared;
-    /// Parameters set by decisions, by name.
+    /// Parameters set by decisions, by name, up to level 9.
     Parameters = 27, "parameters", One, texts: Kept("a value is in force"), answers: None, person: None, restore: Compared;
     /// Modules enabled or disabled by decisions, by name.
     Modules = 28, "modules", One, texts: None, answers: None, person: None, restore: Compared;
@@ -317,6 +317,17 @@ tables! {
     UnsignedHeads = 103, "unsigned_heads", Ten, texts: None, answers: Shown("only digests of verdicts"), person: None, restore: Implied;
     /// The signatures of a quorum for heads of these trees, by space and size.
     SignedHeads = 104, "signed_heads", Ten, texts: None, answers: Shown("only signatures"), person: None, restore: Implied;
+    /// The newest versions of parameters, by space and name.
+    ParameterValues = 105, "values_of_parameters", Ten, texts: Kept("a value is in force"), answers: None, person: None, restore: Compared;
+    /// All versions of parameters, by space, name and version.
+    ParameterVersions = 106, "versions_of_parameters", Ten, texts: Kept("a rollback can bring a value back"), answers: None, person: None,
+        restore: Implied;
+    /// The numbers of parameters, by space.
+    ParameterCounts = 107, "numbers_of_parameters", Ten, texts: None, answers: None, person: None, restore: Implied;
+    /// The proposal that has last set something, by space and subject.
+    LastDecisions = 108, "last_decisions", Ten, texts: None, answers: None, person: None, restore: Implied;
+    /// The digests of the parameters that a decision has set, or its conflict, by proposal number.
+    Changes = 109, "changes_of_decisions", Ten, texts: None, answers: None, person: None, restore: Implied;
 }
 
 impl Table {

@@ -5,7 +5,7 @@ use aegis_crypto::{Digest, JsonError, JsonLimits, from_slice_strict};
 use aegis_words::words;
 use serde::{Deserialize, Serialize};
 
-use crate::tables::statement::{decimal, optional, text};
+use crate::tables::statement::{decimal, optional, optional_text, text};
 use crate::tables::{Archive, ArchiveError, Record, key, record};
 use crate::types::{DEFAULT_SPACE, LedgerTime, Name, OptionId, Outcome, ProposalNo, SpaceId};
 
@@ -46,10 +46,16 @@ pub struct Verdict {
     // The fields are in the canonical order, which is alphabetical.
     pub answer: VerdictAnswer,
     pub asked: Asked,
+    /// The root of the tree over the versions of parameters that the proposal has set.
+    #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
+    pub changes: Option<Digest>,
     /// The digest of the last certified statement. Without it, no committee vouches for the verdict.
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     pub closing: Option<Digest>,
     pub cluster: Digest,
+    /// The decision because of which this one has changed nothing, although it was approved.
+    #[serde(default, with = "optional_text", skip_serializing_if = "Option::is_none")]
+    pub conflict: Option<ProposalNo>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub elected: Vec<OptionId>,
     #[serde(with = "decimal")]
@@ -118,6 +124,11 @@ impl Verdict {
     pub fn read(archive: &dyn Archive, no: ProposalNo) -> Result<Option<Self>, ArchiveError> {
         let verdict = VerdictRecord::read(archive, no)?.map(|record| Self::parse(&record.0));
         verdict.transpose().map_err(|error| ArchiveError { reason: format!("{no}: {error}") })
+    }
+
+    /// Returns true unless somebody has picked the electors: the author, a rule for approvals, or a signer.
+    pub const fn is_of_group(&self) -> bool {
+        matches!(self.asked, Asked::Members | Asked::Deciders | Asked::Meeting)
     }
 
     /// The id of the space, or `default`.

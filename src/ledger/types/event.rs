@@ -7,8 +7,8 @@ use aegis_crypto::{Digest, Kid};
 use serde::{Deserialize, Serialize};
 
 use crate::types::{
-    AgentId, ErasureNo, EvidenceKind, LedgerTime, LogIndex, Marks, Name, Outcome, Ppb, Principal, ProposalNo, Status,
-    VoteId,
+    AgentId, ErasureNo, EvidenceKind, LedgerTime, LogIndex, Marks, Name, Outcome, Ppb, Principal, ProposalNo, SpaceId,
+    Status, VoteId,
 };
 
 /// The position of an event. One log entry can produce several events.
@@ -63,6 +63,7 @@ impl EventKind {
     pub const fn proposal(&self) -> Option<ProposalNo> {
         Some(match self {
             Self::ApprovalOverridden { .. }
+            | Self::ClusterRestored { .. }
             | Self::CommitteeFounded { .. }
             | Self::ErasureOrdered { .. }
             | Self::KeyAdded { .. }
@@ -153,4 +154,13 @@ pub enum EventKind {
     SignatureMade { proposal: ProposalNo, signer: Name },
     /// A manager gave notice of a meeting.
     MeetingCalled { meeting: Digest, by: AgentId },
+    /// The cluster was restored from a backup. Whatever happened after the backup is lost.
+    ClusterRestored {
+        /// Each space gets the event, since its members may read no other.
+        space: Option<SpaceId>,
+        /// The new incarnation.
+        incarnation: u64,
+        /// The last event that the backup has.
+        kept: Option<EventPosition>,
+    },
 }

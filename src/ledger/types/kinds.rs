@@ -108,6 +108,27 @@ pub enum EarlyClose {
 }
 
 words! {
+    /// A policy for each category.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum RuleSet {
+        /// A week of voting, three days for appeals, and a day of delay.
+        People = "people",
+        /// Votes of five minutes that end when they are settled, with no appeal and no delay.
+        Services = "services",
+    }
+}
+
+impl RuleSet {
+    pub fn policy_name(self, category: Category) -> Name {
+        match self {
+            Self::People => category.first_policy(),
+            Self::Services => format!("services-{}", category.as_str()).parse().expect("the name is valid"),
+        }
+    }
+}
+
+words! {
     /// The source of voting power. The power of each elector is fixed when voting opens.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
     #[serde(rename_all = "snake_case")]

@@ -304,6 +304,12 @@ levels! {
         pub has_elector_rights;
         /// A proposal gets a verdict when it has ended for good, and appeal windows begin again after a restore.
         pub(crate) has_verdicts;
+        /// Each space has parameters with versions, and no decision undoes a later one.
+        pub has_versions;
+        /// The cluster has the policies for services, and the genesis document can choose them and name deciders.
+        pub(crate) has_rules_for_services;
+        /// A restore has the event `cluster_restored`.
+        pub(crate) announces_restores;
     }
 }
 

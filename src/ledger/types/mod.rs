@@ -36,7 +36,7 @@ pub(crate) use image::{Image, LogoError};
 pub(crate) use joint_key::{JointKeyId, JointKeyMessage, JointKeyStep, SeatSignature};
 pub(crate) use kinds::{
     Category, DelegationScope, EarlyClose, ErasureGround, EvidenceKind, Method, Outcome, PowerSource, ProposalType,
-    Role, RoundCause, Standing, TakesOptions, Tie, right_side,
+    Role, RoundCause, RuleSet, Standing, TakesOptions, Tie, right_side,
 };
 pub(crate) use level::Level;
 pub(crate) use lifecycle::Status;

@@ -28,6 +28,11 @@ pub struct VerdictFile {
 
 impl VerdictFile {
     pub const VERSION: u32 = 1;
+
+    /// A file with only the text of a verdict.
+    pub const fn bare(verdict: String) -> Self {
+        Self { version: Self::VERSION, verdict, proof: None, document: None, committee_changes: Vec::new() }
+    }
 }
 
 /// The path from a verdict to the root of a head, and the signatures of that head.

@@ -72,6 +72,22 @@ pub struct SignedHead {
 record!(SignedHead in SignedHeads, "signed head", key::verdict(space: Option<&'a SpaceId>, size: u64));
 
 impl SignedHead {
+    /// Returns the number of verdicts that are signed.
+    pub(crate) fn newest_size(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<u64, ArchiveError> {
+        let (from, mut size) = (key::of_space(space), Ok(0));
+        archive.scan(
+            Self::TABLE,
+            &from,
+            key::after_prefix(&from).as_deref(),
+            ScanOrder::Descending,
+            &mut |row_key, _| {
+                size = last_number(row_key, Self::NAME);
+                ControlFlow::Break(())
+            },
+        )?;
+        size
+    }
+
     /// Returns the first signed head that covers a verdict, and its size.
     pub(crate) fn covering(
         archive: &dyn Archive,

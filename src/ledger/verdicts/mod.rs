@@ -6,6 +6,7 @@
 
 pub(crate) mod file;
 pub(crate) mod heads;
+pub(crate) mod page;
 pub(crate) mod tree;
 
 use std::collections::BTreeSet;
@@ -16,8 +17,8 @@ use crate::results::FullResult;
 use crate::tables::statement::certified_digest;
 use crate::tables::verdict::{Asked, Verdict, VerdictAnswer, VerdictRecord};
 use crate::tables::{
-    Archive, ArchiveError, ClosingRecord, FrozenTerms, ProposalRecord, Record, Table, Transaction, key, last_number,
-    outcome_of,
+    Archive, ArchiveError, ChangesRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, Table, Transaction, key,
+    last_number, outcome_of,
 };
 use crate::types::{Choice, LedgerTime, OptionId, Outcome, ProposalNo, ProposalType, SpaceId, Status};
 use tree::VerdictLog;
@@ -52,7 +53,9 @@ impl Ledger {
                 self.verdicts.remove(tx, no);
             }
         }
-        tx.remove::<heads::UnsignedHead>(Some(space));
+        if self.core.level.has_verdicts() {
+            tx.remove::<heads::UnsignedHead>(Some(space));
+        }
         Ok(())
     }
 
@@ -138,7 +141,8 @@ impl Ledger {
         } else {
             closed.outcome
         };
-        let (answer, elected) = match outcome == Outcome::Approved {
+        let changes = tx.read::<ChangesRecord>(no)?.unwrap_or_default();
+        let (answer, elected) = match outcome == Outcome::Approved && changes.conflict.is_none() {
             true if frozen.options.is_empty() => (VerdictAnswer::Yes, Vec::new()),
             true => (VerdictAnswer::Option, elected(tx, &record)?),
             false => (VerdictAnswer::No, Vec::new()),
@@ -151,8 +155,10 @@ impl Ledger {
         let verdict = Verdict {
             answer,
             asked: asked(tx, no, frozen, &settings)?,
+            changes: changes.root(),
             closing: certified_digest(&tx.with_changes(), closed.ordinal)?,
             cluster: self.trust.cluster_id,
+            conflict: changes.conflict,
             elected,
             electors: frozen.electorate_size,
             final_at: tx.time,
@@ -170,8 +176,7 @@ impl Ledger {
             supporters: tally.map(|tally| tally.supporters()),
             version: Verdict::VERSION,
         };
-        let (text, space) = (verdict.to_canonical(), verdict.space.as_ref());
-        log.append(tx, space, &text);
+        let (text, space) = (log.append(tx, &verdict), verdict.space.as_ref());
         tx.put(no, &VerdictRecord(text));
         if verdict.closing.is_some() && tx.read::<heads::UnsignedHead>(space)?.is_none() {
             tx.put(space, &heads::UnsignedHead::of(space, &log));

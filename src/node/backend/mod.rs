@@ -190,8 +190,12 @@ impl Backend for NodeBackend {
         self.progress.events.clone()
     }
 
-    fn verdict_heads(&self) -> watch::Receiver<()> {
-        self.progress.heads.clone()
+    fn parameter_changes(&self) -> watch::Receiver<()> {
+        self.progress.parameters.clone()
+    }
+
+    fn verdict_changes(&self) -> watch::Receiver<()> {
+        self.progress.verdicts.clone()
     }
 
     fn drafting(&self) -> &Arc<Drafting> {

@@ -57,6 +57,10 @@ pub(crate) fn log_event(event: &Event) {
             target: EVENTS, event = "SIGNATURE_MADE", principal = "system",
             proposal = %proposal, signer = %signer, index
         ),
+        EventKind::ClusterRestored { space: Some(_), .. } => {}
+        EventKind::ClusterRestored { incarnation, .. } => tracing::warn!(
+            target: EVENTS, event = "CLUSTER_RESTORED", principal = "system", incarnation, index
+        ),
         EventKind::CommitteeFounded { epoch } => tracing::warn!(
             target: EVENTS, event = "COMMITTEE_FOUNDED", principal = "administrator", epoch, index
         ),

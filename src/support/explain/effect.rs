@@ -1,10 +1,12 @@
 //! Says what a proposal does if it is approved, from the bytes that its voters sign. Its title plays no part.
 
+use std::collections::BTreeMap;
+
 use aegis_answers::exact_json;
 use aegis_answers::proposals::Proposal;
 use aegis_language::{Text, t};
 use aegis_ledger::{
-    Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ProposalType, SECRET_BALLOTS_PARAMETER,
+    Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ParameterChange, ProposalType, SECRET_BALLOTS_PARAMETER,
     SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerDefinition, SignerSubject, Standing,
 };
 use serde_json::{Map, Value, json};
@@ -12,6 +14,7 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use crate::action::{for_terminal, parse_fields};
 use crate::approval::{requested_action, signer_subject};
+use crate::parameters::describe_change;
 use crate::signing::SubjectWords;
 
 /// The parameters that Aegis reads itself.
@@ -31,6 +34,8 @@ pub enum DocumentEffect {
     Action(Fields),
     /// The cluster changes as the remark says.
     Change { remark: Text, content: Fields },
+    /// Parameters change that only other programs read.
+    Parameters { remark: Text, content: Fields },
     /// The effects are outside Aegis. The fields are the document's content, action and target.
     Outside { fields: Fields, looks_like_change: bool },
     /// This version cannot read the document, so its effect can be anything.
@@ -55,7 +60,13 @@ impl DocumentEffect {
             return fields(Approval::read(&document.content).ok()?.action.get()).map(Self::Action);
         }
         let mut content = fields(&document.content)?;
-        if let Some(remark) = document.change().and_then(|change| change_remark(change, document, &content)) {
+        if let Some(change) = document.parameter_change() {
+            return Some(match own_parameter_remark(&change).filter(|_| document.space.is_none()) {
+                Some(remark) => Self::Change { remark, content },
+                None => Self::Parameters { remark: describe_change(&change, &BTreeMap::new()), content },
+            });
+        }
+        if let Some(remark) = document.change().and_then(|change| change_remark(change, document)) {
             return Some(Self::Change { remark, content });
         }
         let is_of_change = matches!(document.kind, ProposalType::PolicyUpdate | ProposalType::ConfigurationChange);
@@ -79,13 +90,13 @@ impl DocumentEffect {
     /// Returns true if an approval lets something happen without another step of people, so that a person should confirm a vote
     /// for it.
     pub const fn needs_consent(&self) -> bool {
-        !matches!(self, Self::Outside { .. })
+        !matches!(self, Self::Outside { .. } | Self::Parameters { .. })
     }
 
     /// Says in one sentence how the cluster changes, or that it does not although it seems so.
     pub fn remark(&self) -> Option<Text> {
         match self {
-            Self::Change { remark, .. } => Some(remark.clone()),
+            Self::Change { remark, .. } | Self::Parameters { remark, .. } => Some(remark.clone()),
             Self::Outside { looks_like_change, .. } => looks_like_change.then(|| t!("effect-only-looks-like-change")),
             Self::Unknown(_) => Some(t!("effect-unknown-document")),
             Self::Signer(_) | Self::Action(_) => None,
@@ -98,13 +109,20 @@ impl DocumentEffect {
         effect.remark().filter(|_| matches!(effect, Self::Outside { .. }))
     }
 
-    /// Like [`Self::warning`], from a node's answer.
-    pub fn warning_of(proposal: &Proposal) -> Option<Text> {
+    /// Says from a node's answer which values a proposal replaces, or why it changes nothing.
+    pub fn remark_of(proposal: &Proposal) -> Option<Text> {
+        if let Some(later) = proposal.state.conflict {
+            return Some(t!("effect-conflict", later = Text::verbatim(later)));
+        }
         let document = json!({
             "title": proposal.title, "description": "", "type": proposal.r#type, "action": proposal.action,
             "target": proposal.target, "content": exact_json(proposal.content.get()).ok()?,
         });
-        Self::warning(&document.to_string()).filter(|_| SubjectWords::of_decision(proposal, None).is_none())
+        let document = document.to_string();
+        match Document::read(&document).ok().and_then(|document| document.parameter_change()) {
+            Some(change) => Some(describe_change(&change, &proposal.state.replaces)),
+            None => Self::warning(&document).filter(|_| SubjectWords::of_decision(proposal, None).is_none()),
+        }
     }
 
     /// Formats the effect for a terminal. The text is empty if the document says no more than its title and description.
@@ -113,7 +131,9 @@ impl DocumentEffect {
         match self {
             Self::Signer(words) => signer_subject(words),
             Self::Action(fields) => requested_action(fields),
-            Self::Change { content: fields, .. } | Self::Outside { fields, .. } => remark + &for_terminal(fields),
+            Self::Change { content: fields, .. }
+            | Self::Parameters { content: fields, .. }
+            | Self::Outside { fields, .. } => remark + &for_terminal(fields),
             Self::Unknown(text) => {
                 remark + &for_terminal(&Fields::from_iter([("document".to_owned(), text.as_str().into())]))
             }
@@ -129,19 +149,21 @@ fn resembles_own_action(word: &str) -> bool {
     LedgerChange::actions().any(|action| strsim::osa_distance(stem, action) <= 1)
 }
 
-/// Returns `None` if the ledger only records something for other programs.
-fn change_remark(change: LedgerChange, document: &Document, content: &Fields) -> Option<Text> {
+fn own_parameter_remark(change: &ParameterChange) -> Option<Text> {
+    let sets = |own: &str| change.values.iter().any(|(name, _)| name.as_str() == own);
+    if sets(SIGNING_KEY_PARAMETER) {
+        return Some(t!("effect-signing-keys"));
+    }
+    OWN_PARAMETERS.into_iter().any(sets).then(|| t!("effect-experiment"))
+}
+
+/// Returns `None` for parameters, since the ledger refuses those that get here.
+fn change_remark(change: LedgerChange, document: &Document) -> Option<Text> {
     let target = aegis_answers::plain(document.target.as_deref().unwrap_or_default());
     Some(match change {
         LedgerChange::Committee => t!("effect-committee"),
         LedgerChange::Deciders => t!("effect-deciders"),
         LedgerChange::MeetingRules => t!("effect-meeting-rules"),
-        LedgerChange::Parameters if content.contains_key(SIGNING_KEY_PARAMETER) => {
-            t!("effect-signing-keys")
-        }
-        LedgerChange::Parameters if OWN_PARAMETERS.iter().any(|name| content.contains_key(*name)) => {
-            t!("effect-experiment")
-        }
         LedgerChange::Parameters => return None,
         LedgerChange::Policies => t!("effect-policies"),
         LedgerChange::Category => t!("effect-category-policy"),
@@ -212,7 +234,6 @@ mod tests {
     fn a_proposal_that_only_looks_like_a_change_says_so() {
         for fields in [
             json!({"type": "policy_update", "content": {"threshold": "2/3"}}),
-            json!({"type": "configuration_change", "content": {"threshold": "2/3"}}),
             json!({"content": {"experiments.signers": true}}),
             json!({"type": "emergency_action", "content": {"signers.new_key": "2", "why": "stolen"}}),
         ] {

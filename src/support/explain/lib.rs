@@ -15,6 +15,7 @@ mod election;
 mod labels;
 pub mod meeting;
 mod option_count;
+mod parameters;
 mod percent;
 mod refusal;
 mod requirement;

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use aegis_answers::votes::CountedVote;
 use aegis_crypto::merkle;
-use aegis_ledger::{Founding, Outcome, Statement};
+use aegis_ledger::{Founding, Level, Outcome, Statement};
 use aegis_sim::replay::{self, Recording};
 use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
 use serde_json::Value;
@@ -36,6 +36,7 @@ pub(crate) struct Review<'r> {
     pub(crate) disturbances: Vec<Range<u64>>,
     pub(crate) rotation: Option<&'r mut Rotation>,
     pub(crate) founding: Option<Founding>,
+    pub(crate) first_level: u32,
     pub(crate) deletions: Option<&'r mut Deletions>,
 }
 
@@ -88,7 +89,7 @@ impl Review<'_> {
         check_proposals(cluster, self);
         check_audit_logs(cluster);
         verify_exports(cluster, self.founding.is_some());
-        verdicts::review(cluster, self.founding.as_ref());
+        verdicts::review(cluster, self.founding.as_ref(), self.first_level < Level::LATEST.number());
     }
 
     fn recovers(&mut self, cluster: &mut Cluster) -> Result<(), String> {

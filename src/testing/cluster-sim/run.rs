@@ -138,6 +138,7 @@ impl Run {
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
         let mut review = Review {
+            first_level: self.plan.level,
             clients: Some(clients),
             disturbances: self.disturbances.clone(),
             rotation: self.rotation.as_mut(),

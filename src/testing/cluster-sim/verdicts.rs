@@ -17,7 +17,8 @@ const SIGNED_WITHIN: Duration = Duration::from_secs(60);
 /// A seat signs this much before its clock reaches the time of a verdict.
 const CLOCK_TOLERANCE_MS: u64 = 5_000;
 
-pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>) {
+/// A cluster that has begun below the level of verdicts can have proposals that have ended before it rose.
+pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>, has_risen: bool) {
     cluster.skip(ALL_WAITS);
     let (genesis, foundings) = (cluster.genesis(), Vec::from_iter(founding.cloned()));
     let trust = VerdictTrust { genesis: &genesis, foundings: &foundings, accepts_uncertified: true };
@@ -26,7 +27,8 @@ pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>) {
         let (id, node) = (proposal["proposal_id"].as_str().unwrap(), cluster.running()[0]);
         let is_unused = proposal["type"] == "approval" && proposal["status"] == "implementation";
         let path = format!("/proposals/{id}/verdict");
-        let has_opened = proposal["electorate_size"].is_u64();
+        let is_earlier = has_risen && cluster.get(node, &path).status == 410;
+        let has_opened = proposal["electorate_size"].is_u64() && !is_earlier;
         let file = cluster.within(if has_opened && !is_unused { SIGNED_WITHIN } else { Duration::ZERO }, |it| {
             it.get_stale(node, &path)
         });

@@ -42,6 +42,8 @@ impl MadeLog {
             public_key: secret(seed).public().into(),
         };
         let document = GenesisDocument {
+            rules: None,
+            deciders: std::collections::BTreeSet::new(),
             version: Genesis::VERSION,
             name: "acme".into(),
             created_at: "2027-01-01T00:00:00Z".into(),

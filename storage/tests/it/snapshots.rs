@@ -60,7 +60,7 @@ fn a_snapshot_describes_its_content() {
 }
 
 /// The test checks the exact bytes of the format. While the newer tables are empty, it equals the format of released
-/// version 7496736.
+/// version 7496736. The digest also depends on the version of the compressor.
 #[test]
 fn the_snapshot_format_is_stable() {
     let folder = DataFolder::new();
@@ -70,7 +70,7 @@ fn the_snapshot_format_is_stable() {
     changes.retain(|change| change.table.is_in_all_versions());
     store.commit_state(&changes, &applied(9)).unwrap();
     let (_, _, info) = saved(&folder, &store);
-    assert_eq!(info.digest.to_string(), "e085fab2f82b62a2b1941e0d27b3b3f4c3537846f3048d1c941d5737b88ac0fe");
+    assert_eq!(info.digest.to_string(), "64a2c322ec6e535f2fb8ee4dc398f72f723c4d8c8fc8631ce6f486f8c3de57f5");
 }
 
 /// Returns the format and the size of a snapshot with many ballots, and their size in the store, after an installation and after a crash.

@@ -335,7 +335,11 @@ impl Backend for TestNode {
         self.events.subscribe()
     }
 
-    fn verdict_heads(&self) -> watch::Receiver<()> {
+    fn parameter_changes(&self) -> watch::Receiver<()> {
+        self.applied.subscribe()
+    }
+
+    fn verdict_changes(&self) -> watch::Receiver<()> {
         self.applied.subscribe()
     }
 

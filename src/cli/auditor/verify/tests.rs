@@ -53,6 +53,8 @@ fn jwk(seed: u8) -> Jwk {
 
 pub(crate) fn genesis(seats: u8) -> Genesis {
     let document = GenesisDocument {
+        rules: None,
+        deciders: std::collections::BTreeSet::new(),
         version: Genesis::VERSION,
         name: "trial".into(),
         created_at: "2027-01-01T00:00:00Z".into(),

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use aegis_bench::{BallotRun, BenchError, MeasuredRun as _, NewCluster};
 use aegis_client::Client;
-use aegis_offline::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
+use aegis_offline::folder::{Charter, ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use serde::Serialize;
 use tokio::process::Command;
@@ -116,7 +116,7 @@ async fn in_new_cluster<T>(
         .map_err(Failure::context("cannot make a temporary folder"))?;
     let plan = plan(has_committee)?;
     let dir = temporary.path().join("cluster");
-    let (folder, _) = ClusterFolder::create(&dir, "bench", 1, &plan)?;
+    let (folder, _) = ClusterFolder::create(&dir, &Charter::named("bench"), &plan)?;
     let ids: Vec<u64> = plan.iter().map(|node| node.id).collect();
     let mut nodes = DemoNodes::start(&folder, &ids)?;
     let pids = ids.iter().filter_map(|id| nodes.pid(*id)).map(|pid| pid.to_string()).collect::<Vec<_>>().join(",");

@@ -28,7 +28,7 @@ use aegis_client::{Client, Registrar};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
-use aegis_offline::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
+use aegis_offline::folder::{Charter, ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
 use serde_json::json;
 use tokio::sync::mpsc;
@@ -165,7 +165,7 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
                 format_args!("--port {} is too high: the nodes also need the ports after it", args.port),
             )
         })?;
-    let (folder, cluster_id) = ClusterFolder::create(&args.data, "demo", 1, &plan)?;
+    let (folder, cluster_id) = ClusterFolder::create(&args.data, &Charter::named("demo"), &plan)?;
     context.console.note(format_args!("created cluster {cluster_id} in {}", args.data.display()));
     Ok(folder)
 }

@@ -26,6 +26,7 @@ struct DecisionsPage {
     minutes: String,
     /// The address of the page with the reports on decisions.
     outcomes: String,
+    parameters: String,
     /// The address of the list of meetings.
     meetings: String,
     proposals: Vec<ProposalRow>,
@@ -70,6 +71,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
             (address(true, None), t!("decisions-open"), only_open),
         ],
         minutes: link("/minutes", &[("space", space.as_deref())]),
+        parameters: link("/parameters", &[("space", space.as_deref())]),
         outcomes: link("/outcomes", &[("space", space.as_deref())]),
         meetings: link("/meetings", &[("space", shell.visited_space())]),
         proposals: ProposalRow::read_all(api, &shell, found.proposals).await?,

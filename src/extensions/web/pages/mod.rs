@@ -27,6 +27,7 @@ mod mirrored;
 mod notes;
 mod outcome;
 mod outcomes;
+mod parameters;
 mod progress;
 mod proof;
 mod proposal;
@@ -72,7 +73,9 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
     };
     let place = match (first, second) {
         ("", None) => MenuPlace::ForYou,
-        ("decisions" | "minutes" | "outcomes", None) | ("search", None | Some("results.csv")) => MenuPlace::Decisions,
+        ("decisions" | "minutes" | "outcomes" | "parameters", None) | ("search", None | Some("results.csv")) => {
+            MenuPlace::Decisions
+        }
         ("drafts" | "meetings", _) | ("minutes", Some(minutes::BUNDLES)) => MenuPlace::Decisions,
         (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
@@ -128,6 +131,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::Decisions, "decisions", _) => decisions::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", None) => search::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &request).await,
+        (MenuPlace::Decisions, "parameters", _) => parameters::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "outcomes", _) => outcomes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "meetings", rest) => meetings::respond(api, shell.clone(), rest, &request).await,

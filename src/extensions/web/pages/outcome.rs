@@ -133,7 +133,7 @@ impl Headline {
                 _ => mark.words = words,
             }
         }
-        let why = why(proposal, count).into_iter().chain(DocumentEffect::warning_of(proposal));
+        let why = why(proposal, count).into_iter().chain(DocumentEffect::remark_of(proposal));
         Self { mark, is_awaited: false, options, why: why.map(|why| why.sentence().figures()).collect() }
     }
 

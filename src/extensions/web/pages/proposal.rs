@@ -166,8 +166,10 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
             page.advice = AdviceView::read(api, &page.shell, *proposal.proposal_id).await;
         }
         page.add_ballot(api, &proposal, &voting.terms).await?;
+        let replaces = DocumentEffect::remark_of(&proposal).filter(|_| !proposal.state.replaces.is_empty());
+        page.remarks.extend(replaces.map(Text::sentence));
     } else {
-        page.remarks.extend(DocumentEffect::warning_of(&proposal).map(Text::sentence));
+        page.remarks.extend(DocumentEffect::remark_of(&proposal).map(Text::sentence));
     }
     let script = match page.ballot {
         Some(_) if page.shell.signs => Script::Reading,

@@ -60,8 +60,12 @@ impl Ledger {
         let effect = self.effect_of(tx, &document)?;
         if let Some(space) = space {
             tx.record_space(&space.id);
-            self.check_effect_in(space, effect.as_ref())?;
+            self.check_effect_in(tx, space, effect.as_ref())?;
             self.check_proposals_in(space, principal, text.len())?;
+        }
+        if let Some(effect) = effect.as_ref().filter(|_| self.core.level.has_versions()) {
+            self.check_parameter_change(tx, &document, effect, item.is_some())?;
+            tx.check_rollback(effect)?;
         }
         if !item.as_ref().is_some_and(|item| item.is_official) {
             self.check_open_proposals(principal, &document, &policy)?;

@@ -85,6 +85,8 @@ impl ProposalWorld {
                 verdicts: Default::default(),
                 certified_from: Ordinal(1),
                 trust: TrustRoot {
+                    rules: crate::RuleSet::People,
+                    deciders: Vec::new(),
                     cluster_id: Digest::ZERO,
                     registrar: key,
                     administrators: Vec::new(),

@@ -12,7 +12,7 @@ pub fn policies(archive: &dyn Archive) -> Result<Policies, ArchiveError> {
     Policies::read(archive)
 }
 
-/// Lists the parameters or modules that decisions have set, sorted by name. The list begins after `after`.
+/// Lists the modules or weights that decisions have set, sorted by name. The list begins after `after`.
 pub fn settings<T>(
     archive: &dyn Archive,
     after: Option<&Name>,
@@ -24,10 +24,7 @@ where
     let after = after.map(key::name);
     let rows = Rows::under(SettingRecord::<T>::TABLE, &[], after.as_deref());
     rows.page(archive, limit, |row_key, value| {
-        let name = str::from_utf8(row_key).ok().and_then(|name| name.parse().ok());
-        let name: Name = name.ok_or_else(|| ArchiveError {
-            reason: format!("the key of a setting has {} bytes and is not a valid name", row_key.len()),
-        })?;
+        let name = key::name_of_setting(row_key)?;
         Ok((name.clone(), Some((name, SettingRecord::decode(value)?))))
     })
 }

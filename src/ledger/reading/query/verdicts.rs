@@ -4,12 +4,18 @@ use aegis_crypto::{Digest, merkle};
 
 use super::{committee, committee_certificate};
 use crate::memory::AwaitedVerdict;
-use crate::tables::verdict::Verdict;
-use crate::tables::{Archive, ArchiveError, Genesis, ProposalRecord, Record, SignerUse, Table, key, provable};
-use crate::types::{LedgerTime, ProposalNo, ProposalType, Status};
+use crate::tables::verdict::{Verdict, VerdictRecord};
+use crate::tables::{
+    Archive, ArchiveError, CoreRecord, Genesis, ProposalRecord, Record, SignerUse, Table, key, provable,
+};
+use crate::types::{LedgerTime, ProposalNo, ProposalType, SpaceId, Status};
 use crate::verdicts::file::{ProofSignature, VerdictFile, VerdictProof};
-use crate::verdicts::heads::SignedHead;
-use crate::verdicts::tree::VerdictTree;
+use crate::verdicts::heads::{SignedHead, UnsignedHead};
+use crate::verdicts::page::VerdictPage;
+use crate::verdicts::tree::{VerdictLog, VerdictSubtrees, VerdictTree};
+
+/// A page ends once its documents have this many bytes.
+const PAGE_BYTES: usize = 1 << 20;
 
 /// Whether a proposal has its verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,6 +70,66 @@ pub fn verdict_file(
     genesis: &Genesis,
     no: ProposalNo,
 ) -> Result<Option<VerdictFile>, ArchiveError> {
+    proved_verdict(archive, genesis, no)?.map(|file| with_document(archive, no, file)).transpose()
+}
+
+/// Counts the verdicts of a space, without those that wait for signatures.
+pub fn signed_verdicts(archive: &dyn Archive, space: Option<&SpaceId>) -> Result<u64, ArchiveError> {
+    match UnsignedHead::read(archive, space)? {
+        Some(_) => SignedHead::newest_size(archive, space),
+        None => Ok(VerdictLog::read(archive, space)?.map_or(0, |log| log.tree.size())),
+    }
+}
+
+/// Lists the verdicts of a space after the number `after`, as far as they are signed.
+pub fn verdict_page(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    space: Option<&SpaceId>,
+    after: u64,
+    limit: usize,
+) -> Result<VerdictPage, ArchiveError> {
+    let log = VerdictLog::read(archive, space)?.unwrap_or_default();
+    let signed = signed_verdicts(archive, space)?;
+    let numbered = |number: u64| {
+        let missing = || ArchiveError { reason: format!("verdict {number} is missing") };
+        let no = VerdictSubtrees::read(archive, (space, number))?.ok_or_else(missing)?.proposal;
+        Ok::<_, ArchiveError>((no, VerdictRecord::read(archive, no)?.ok_or_else(missing)?.0))
+    };
+    let (mut verdicts, mut bytes, mut last) = (Vec::new(), 0_usize, None);
+    for number in (after.saturating_add(1)..=signed).take(limit) {
+        let (no, verdict) = numbered(number)?;
+        let file = with_document(archive, no, VerdictFile::bare(verdict))?;
+        bytes = bytes.saturating_add(file.document.as_ref().map_or(0, String::len));
+        verdicts.push(file);
+        last = Some(no);
+        if bytes >= PAGE_BYTES {
+            break;
+        }
+    }
+    if let Some((no, file)) = last.zip(verdicts.last_mut()) {
+        let unsigned = || ArchiveError { reason: format!("the verdict of {no} has no signatures") };
+        *file = verdict_file(archive, genesis, no)?.ok_or_else(unsigned)?;
+    }
+    let previous = (after > 0 && last.is_some()).then(|| numbered(after)).transpose()?.map(|(_, text)| text);
+    let incarnation = CoreRecord::read(archive, ())?.unwrap_or_default().incarnation;
+    Ok(VerdictPage { incarnation, history: log.history, previous, verdicts })
+}
+
+/// The stored document of an erased proposal is a replacement, with another digest.
+fn with_document(archive: &dyn Archive, no: ProposalNo, file: VerdictFile) -> Result<VerdictFile, ArchiveError> {
+    let document = archive.get(Table::Documents, &key::proposal(no))?;
+    let is_original = |text: &Vec<u8>| file.verdict.contains(&format!(r#""proposal_digest":"{}""#, Digest::of(text)));
+    let document = document.filter(is_original).map(|text| String::from_utf8_lossy(&text).into_owned());
+    Ok(VerdictFile { document, ..file })
+}
+
+/// Like [`verdict_file`], without the document.
+pub(super) fn proved_verdict(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    no: ProposalNo,
+) -> Result<Option<VerdictFile>, ArchiveError> {
     let Some(verdict) = Verdict::read(archive, no)? else {
         return Ok(None);
     };
@@ -80,13 +146,11 @@ pub fn verdict_file(
             committee_changes.extend(committee_certificate(archive, genesis, &committee)?);
         }
     }
-    let document = archive.get(Table::Documents, &key::proposal(no))?;
-    let document = document.filter(|text| Digest::of(text) == verdict.proposal_digest);
     Ok(Some(VerdictFile {
         version: VerdictFile::VERSION,
         verdict: verdict.to_canonical(),
         proof,
-        document: document.map(|text| String::from_utf8_lossy(&text).into_owned()),
+        document: None,
         committee_changes,
     }))
 }

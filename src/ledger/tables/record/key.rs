@@ -4,6 +4,7 @@
 use aegis_crypto::{Digest, Kid};
 
 use crate::rules::TierSet;
+use crate::tables::archive::ArchiveError;
 pub use crate::tables::archive::after_prefix;
 use crate::types::{
     AgentId, AgentNo, Category, DelegationScope, ErasureNo, EvidenceKind, LedgerTime, Name, Ordinal, Principal,
@@ -41,6 +42,13 @@ pub fn part(proposal: ProposalNo, part: u32) -> Vec<u8> {
 
 pub fn name(name: &Name) -> Vec<u8> {
     name.as_str().as_bytes().to_vec()
+}
+
+pub(crate) fn name_of_setting(row_key: &[u8]) -> Result<Name, ArchiveError> {
+    let name = str::from_utf8(row_key).ok().and_then(|name| name.parse().ok());
+    name.ok_or_else(|| ArchiveError {
+        reason: format!("the key of a setting has {} bytes and is not a valid name", row_key.len()),
+    })
 }
 
 pub fn setting(name: &str) -> Vec<u8> {
@@ -143,6 +151,22 @@ pub fn approval_rule(space: Option<&SpaceId>, rule: &Name, version: u32) -> Vec<
 /// The key of a space in tables that can also have a row for `default`, and the common prefix of its rules.
 pub fn of_space(space: Option<&SpaceId>) -> Vec<u8> {
     prefixed(space.map_or("", SpaceId::as_str))
+}
+
+pub fn parameter(space: Option<&SpaceId>, name: &Name) -> Vec<u8> {
+    subject(space, name.as_str())
+}
+
+pub fn versions_of_parameter(space: Option<&SpaceId>, name: &Name) -> Vec<u8> {
+    [of_space(space), prefixed(name.as_str())].concat()
+}
+
+pub fn parameter_version(space: Option<&SpaceId>, name: &Name, version: u64) -> Vec<u8> {
+    [versions_of_parameter(space, name), number(version)].concat()
+}
+
+pub fn subject(space: Option<&SpaceId>, subject: &str) -> Vec<u8> {
+    [&of_space(space), subject.as_bytes()].concat()
 }
 
 pub fn verdict(space: Option<&SpaceId>, place: u64) -> Vec<u8> {

@@ -76,6 +76,7 @@ impl LedgerMetrics {
             | EventKind::KeyRequested { .. }
             | EventKind::MeetingCalled { .. }
             | EventKind::TextsErased { .. }
+            | EventKind::ClusterRestored { .. }
             | EventKind::CommitteeFounded { .. }
             | EventKind::SignatureMade { .. }
             | EventKind::ApprovalOverridden { .. } => {}

@@ -5,8 +5,8 @@
 use aegis_answers::quoted;
 use aegis_ledger::acts::InstallPolicy;
 use aegis_ledger::{
-    ArchiveError, Genesis, Policies, Policy, Record, ReportWeights, Scalar, SeatRecord, SettingRecord, SignerRecord,
-    query,
+    ArchiveError, Genesis, ParameterRecord, Policies, Policy, Record, ReportWeights, Scalar, SeatRecord, SettingRecord,
+    SignerRecord, query,
 };
 use serde::Serialize;
 use serde_json::json;
@@ -21,7 +21,10 @@ const PROPOSE_POLICY: &str = "aegis propose --type policy_update --help";
 
 pub(super) fn compare(states: States<'_>, genesis: &Genesis, found: &mut LaterChanges) -> Result<(), ArchiveError> {
     compare_policies(states, found)?;
-    compare_settings::<Scalar>(states, "configuration_change", found)?;
+    if !query::core(states.after)?.level.has_versions() {
+        compare_settings::<Scalar>(states, "configuration_change", found)?;
+    }
+    compare_parameters(states, found)?;
     compare_settings::<ReportWeights>(states, "configuration_change", found)?;
     compare_settings::<bool>(states, "module_management", found)?;
     compare_deciders(states, found)?;
@@ -78,6 +81,20 @@ where
             None => format!("a decision has removed the {name}"),
         };
         found.left.push(format!("{what}: aegis propose --type {kind} --help"));
+    }
+    Ok(())
+}
+
+fn compare_parameters(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
+    for RowPair { before, after, .. } in states.changed::<ParameterRecord>()? {
+        let Some(ParameterRecord { name, value, proposal, .. }) = after else { continue };
+        // The rise to level 10 only moves the parameters of `default`.
+        let moved = SettingRecord::<Scalar>::read(states.before, name.as_str())?.filter(|it| it.proposal == proposal);
+        if moved.is_none() && before.and_then(|before| before.value) != value {
+            let what =
+                value.map_or(format!("deleted the parameter {name}"), |it| format!("set the parameter {name} to {it}"));
+            found.left.push(format!("{proposal} has {what}: aegis parameter propose --help"));
+        }
     }
     Ok(())
 }

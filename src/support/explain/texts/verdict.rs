@@ -21,7 +21,10 @@ impl Explanation {
         let verdict = proven.verdict();
         let answer = match verdict.answer {
             VerdictAnswer::Yes => "yes".to_owned(),
-            VerdictAnswer::No => format!("no ({})", verdict.outcome.as_str()),
+            VerdictAnswer::No => match verdict.conflict {
+                Some(later) => format!("no (it conflicts with {later})"),
+                None => format!("no ({})", verdict.outcome.as_str()),
+            },
             VerdictAnswer::Option => {
                 format!("elected {}", Vec::from_iter(verdict.elected.iter().map(OptionId::as_str)).join(", "))
             }

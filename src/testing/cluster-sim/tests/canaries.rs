@@ -146,7 +146,9 @@ fn a_lost_safety_record() {
 #[test]
 #[ignore = "`make test-rest` runs it"]
 fn a_head_of_verdicts_that_a_seat_forgets() {
-    let found = failure(begun(Cluster::with_committee()), |cluster| {
+    let mut cluster = begun(Cluster::with_committee());
+    cluster.invariants.add_liar(1);
+    let found = failure(cluster, |cluster| {
         let proposal = cluster.decide(1, "Roof");
         cluster.certified(1, &proposal);
         cluster.settled();

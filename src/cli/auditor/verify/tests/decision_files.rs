@@ -52,7 +52,7 @@ fn a_decision_file_is_explained_in_words() {
                     only the bundle shows whether the policy counts ties, abstentions or later rounds otherwise\n  \
           policy    standard, version 1\n  \
           closed    2027-01-15T08:01:00.000Z\n  \
-          final     after 2027-01-18T08:01:00.000Z\n  \
+          final     not before 2027-01-18T08:01:00.000Z; only the verdict shows how the proposal has ended\n  \
           proposal  prop_7, round 1, closing 1 of cluster ";
     assert!(out.contains(words), "{out}");
     for line in ["ok   document: its digest is ", "ok   result: its digest is "] {

@@ -297,5 +297,6 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
             CancelVoteOfElectors(crate::ProposalNo(7)),
             "cancel prop_7, which belongs to its electors by now; ask a manager or an administrator",
         ),
+        (crate::refusals::ParameterFault::Empty.into(), "it names no parameter"),
     ]
 }

@@ -1,0 +1,134 @@
+//! The parameters of a space.
+
+use aegis_answers::parameters::{self, Parameter, ParameterAnswer, ParameterHistory, ParameterList};
+use aegis_answers::{ProblemDocument, schema};
+use aegis_ledger::{Name, ParameterRecord, ProblemCode, ReportWeights, query};
+
+use super::long_poll::LongPoll;
+use crate::backend::Consistency;
+use crate::problem::Problem;
+use crate::server::call::Call;
+use crate::server::page::ListPage;
+use crate::server::query::ParameterVersionNo;
+use crate::server::reply::{HandlerResult, Reply};
+
+/// List parameters
+///
+/// The parameters that decisions have set in the caller's space, sorted by name.
+#[utoipa::path(
+    get,
+    path = parameters::LIST.template(),
+    operation_id = "list_parameters",
+    tag = "governance",
+    params(super::parameters::Paged, super::parameters::ConsistencyParameter),
+    responses((status = 200, description = "A page of the list", body = ParameterList)),
+)]
+pub(crate) async fn list(call: &Call) -> HandlerResult {
+    let mut asked = call.query()?;
+    let page = asked.page::<Name>()?;
+    let view = call.read(asked.finish()?).await?;
+    let space = call.own_space();
+    call.answer_from(view, move |archive| {
+        let found = query::parameters(archive, space.as_ref(), page.after.as_ref(), page.limit)?;
+        let listed = ListPage::fill(found.items, found.next, |it| Ok((it.name.clone(), Parameter::from(it))))?;
+        let weights = query::settings::<ReportWeights>(archive, None, 1)?.items.pop();
+        let report_weights = weights.map(|(_, it)| it.value);
+        Ok(ParameterList { parameters: listed.items, report_weights, next_cursor: listed.next_cursor })
+    })
+    .await
+}
+
+/// Read a parameter
+///
+/// The newest version, with the proof that a vote of the whole space has set it. A deleted parameter has the value null.
+///
+/// With `wait`, the node answers once there is a version above `after` that is not unproved, or the time is over.
+#[utoipa::path(
+    get,
+    path = parameters::READ.template(),
+    operation_id = "read_parameter",
+    tag = "governance",
+    params(
+        ("name" = String, Path, description = "The parameter's name", example = "checkout"),
+        ("after" = Option<u64>, Query, description = "With `wait`: the version that the caller has", maximum = 9_007_199_254_740_991_u64),
+        ("wait" = inline(Option<schema::Seconds>), Query, description = "How long to wait for a later version, at most 60 s"),
+        super::parameters::ConsistencyParameter,
+    ),
+    responses(
+        (status = 200, description = "The parameter", body = ParameterAnswer),
+        (status = 404, description = "`unknown_parameter`: no decision has set it.", body = ProblemDocument, content_type = "application/problem+json"),
+    ),
+)]
+pub(crate) async fn read(call: &Call) -> HandlerResult {
+    let name = name_in(call)?;
+    let mut asked = call.query()?;
+    let after = asked.take_parsed("after", "a version", |text| text.parse::<u64>().ok())?.unwrap_or(0);
+    let long_poll = LongPoll::of_query(call, &mut asked)?;
+    let mut consistency = asked.finish()?;
+    let (mut values, mut verdicts) = (call.backend().parameter_changes(), call.backend().verdict_changes());
+    loop {
+        values.mark_unchanged();
+        verdicts.mark_unchanged();
+        let view = call.read_for_own_space(consistency).await?;
+        let (archive, index) = (&*view.archive, view.index);
+        let record = ParameterRecord::find(archive, call.own_space().as_ref(), &name)?;
+        let is_news = record.as_ref().is_some_and(|record| record.version > after);
+        let mut change = &mut values;
+        if is_news || long_poll.is_over() {
+            let record = record.ok_or_else(|| unknown(name.as_str()).at(index))?;
+            let evidence = query::parameter_evidence(archive, call.backend().genesis(), &record)?;
+            let answer = ParameterAnswer::new(record, query::core(archive)?.incarnation, evidence);
+            if !answer.unproved || long_poll.is_over() {
+                return Ok(Reply::json(&answer).at(index));
+            }
+            change = &mut verdicts;
+        }
+        drop(view);
+        long_poll.wait_for(change).await;
+        consistency = Consistency::Stale;
+    }
+}
+
+/// List the versions of a parameter
+///
+/// All values that the parameter has had, oldest first.
+#[utoipa::path(
+    get,
+    path = parameters::HISTORY.template(),
+    operation_id = "list_parameter_versions",
+    tag = "governance",
+    params(
+        ("name" = String, Path, description = "The parameter's name", example = "checkout"),
+        super::parameters::Paged,
+        super::parameters::ConsistencyParameter,
+    ),
+    responses(
+        (status = 200, description = "A page of the list", body = ParameterHistory),
+        (status = 404, description = "`unknown_parameter`: no decision has set it.", body = ProblemDocument, content_type = "application/problem+json"),
+    ),
+)]
+pub(crate) async fn history(call: &Call) -> HandlerResult {
+    let name = name_in(call)?;
+    let mut asked = call.query()?;
+    let page = asked.page::<ParameterVersionNo>()?;
+    let view = call.read(asked.finish()?).await?;
+    let space = call.own_space();
+    call.answer_from(view, move |archive| {
+        let found = query::parameter_history(archive, space.as_ref(), &name, page.after.unwrap_or(0), page.limit)?;
+        if found.items.is_empty() && page.after.is_none() {
+            return Err(unknown(name.as_str()));
+        }
+        let listed = ListPage::fill(found.items, found.next, |it| Ok((it.version, Parameter::from(it))))?;
+        Ok(ParameterHistory { versions: listed.items, next_cursor: listed.next_cursor })
+    })
+    .await
+}
+
+fn name_in(call: &Call) -> Result<Name, Problem> {
+    call.param().parse().map_err(|_| unknown(call.param()))
+}
+
+fn unknown(name: &str) -> Problem {
+    let name: String = name.chars().take(80).collect();
+    Problem::new(ProblemCode::UnknownParameter, format!("no decision has set the parameter {name} in this space"))
+}
