@@ -29,10 +29,10 @@ PROOF = {
 }  # fmt: skip
 FILE = {"version": str, "verdict": str, "proof?": PROOF, "document?": str, "committee_changes": [str]}
 VERDICT = {
-    "answer": str, "asked": str, "closing?": str, "cluster": str, "elected?": [str], "electors": str,
-    "final_at": str, "incarnation": str, "number": str, "opponents?": str, "outcome": str, "previous?": str,
-    "proposal": str, "proposal_digest": str, "rule?": str, "rule_version?": str, "signer?": str, "space": str,
-    "supporters?": str, "version": str,
+    "answer": str, "asked": str, "changes?": str, "closing?": str, "cluster": str, "conflict?": str,
+    "elected?": [str], "electors": str, "final_at": str, "incarnation": str, "number": str, "opponents?": str,
+    "outcome": str, "previous?": str, "proposal": str, "proposal_digest": str, "rule?": str, "rule_version?": str,
+    "signer?": str, "space": str, "supporters?": str, "version": str,
 }  # fmt: skip
 WORDS = {
     "answer": ["yes", "no", "option"],
@@ -40,7 +40,7 @@ WORDS = {
     "outcome": ["approved", "rejected", "no_quorum", "no_consensus", "cancelled", "expired"],
 }
 NUMBERS = ["electors", "final_at", "incarnation", "number", "opponents", "rule_version", "supporters"]
-DIGESTS = ["closing", "cluster", "previous", "proposal_digest"]
+DIGESTS = ["changes", "closing", "cluster", "previous", "proposal_digest"]
 
 
 def exact(data: bytes) -> Any:
@@ -116,6 +116,7 @@ def genuine(options: argparse.Namespace) -> tuple[Any, Optional[str]]:
 
 
 def check_yes(verdict: Any, text: Optional[str], options: argparse.Namespace) -> None:
+    require("conflict" not in verdict, f"it was approved, but conflicts with {verdict.get('conflict')}")
     expected = {"answer": "yes", "space": options.space, "asked": "members"}
     if options.rule is not None:
         expected |= {"asked": "rule", "rule": options.rule}

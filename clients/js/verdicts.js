@@ -11,9 +11,10 @@ import { agreed, committeeOf, isInTree, quorumOf, signedBytes, verifyRound, walk
 
 /**
  * A genuine verdict. `text` is the file, and `statement` has the verdict's fields. There is no `document` if it is erased.
- * `carried` is true if the answer is yes, and the author has not chosen the electors. If `unproved` is true, no committee
- * has signed, and anybody can have written the file.
- * @typedef {{ text: string, statement: Members, document?: Members, unproved: boolean, carried: boolean, final: true }} Verdict
+ * `id` never changes, and is like `0/default/17`. `carried` is true if the whole group has said yes: the members, the deciders
+ * or a meeting. If `unproved` is true, no committee has signed, and anybody can have written the file.
+ * @typedef {{ id: string, text: string, statement: Members, document?: Members, unproved: boolean, carried: boolean,
+ *   final: true }} Verdict
  */
 
 /**
@@ -30,7 +31,7 @@ import { agreed, committeeOf, isInTree, quorumOf, signedBytes, verifyRound, walk
  */
 
 const HEAD_TYPE = 'application/vnd.aegis.verdicts.v1+json';
-const [NUMBER, DIGEST, TEXT] = [/^(0|[1-9]\d{0,19})$/, /^[0-9a-f]{64}$/, /^/];
+const [NUMBER, DIGEST, TEXT, PROPOSAL] = [/^(0|[1-9]\d{0,19})$/, /^[0-9a-f]{64}$/, /^/, /^prop_\d+$/];
 // A shape is a pattern for a text, an array with the shape of all items, or an object. `?` marks an optional field.
 const FILE = {
   version: /^1$/, verdict: TEXT, 'document?': TEXT, committee_changes: [TEXT],
@@ -40,10 +41,10 @@ const FILE = {
   },
 };
 const VERDICT = {
-  answer: /^(yes|no|option)$/, asked: /^(members|deciders|meeting|chosen|rule|signer)$/, 'closing?': DIGEST,
-  cluster: DIGEST, 'elected?': [TEXT], electors: NUMBER, final_at: NUMBER, incarnation: NUMBER, number: NUMBER,
+  answer: /^(yes|no|option)$/, asked: /^(members|deciders|meeting|chosen|rule|signer)$/, 'changes?': DIGEST, 'closing?': DIGEST,
+  cluster: DIGEST, 'conflict?': PROPOSAL, 'elected?': [TEXT], electors: NUMBER, final_at: NUMBER, incarnation: NUMBER, number: NUMBER,
   'opponents?': NUMBER, outcome: /^(approved|rejected|no_quorum|no_consensus|cancelled|expired)$/, 'previous?': DIGEST,
-  proposal: /^prop_\d+$/, proposal_digest: DIGEST, 'rule?': TEXT, 'rule_version?': NUMBER, 'signer?': TEXT, space: TEXT,
+  proposal: PROPOSAL, proposal_digest: DIGEST, 'rule?': TEXT, 'rule_version?': NUMBER, 'signer?': TEXT, space: TEXT,
   'supporters?': NUMBER, version: /^1$/,
 };
 /** @type {Record<string, string>} */
@@ -113,8 +114,9 @@ export async function verifyVerdict(text, genesis, founded, acceptUncertified) {
       throw new Inconclusive('no committee has signed the verdict; acceptUncertified: true accepts that');
     }
     const document = 'document' in file ? read(file.document) : undefined;
-    const carried = said.answer === 'yes' && said.asked !== 'chosen';
-    return { text, statement: said, document, unproved: !file.proof, carried, final: true };
+    const carried = said.answer === 'yes' && ['members', 'deciders', 'meeting'].includes(said.asked);
+    const id = `${said.incarnation}/${said.space}/${said.number}`;
+    return { id, text, statement: said, document, unproved: !file.proof, carried, final: true };
   } catch (error) {
     throw error instanceof AegisError ? error : new Invalid(`this is no valid verdict file or genesis document: ${error}`);
   }
@@ -185,6 +187,9 @@ function difference(found, { space = 'default', rule, ruleVersion, action, targe
     return 'may have gone on: this file shows only a round, so get the verdict';
   }
   const { statement: said, document } = found;
+  if (said.conflict) {
+    return `has the answer no: it was approved, but conflicts with ${said.conflict}`;
+  }
   if (said.answer !== 'yes') {
     return said.answer === 'no' ? `has the answer no: its outcome is ${said.outcome}` : 'has elected an option, which is not a yes';
   }

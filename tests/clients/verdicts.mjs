@@ -18,7 +18,7 @@ async function judge(given) {
     const verdict = await verify(read(file), read(genesis), {
       content, space, rule, ruleVersion: given.rule_version, action, target, foundings, acceptUncertified: given.accept_uncertified,
     });
-    assert(verdict.carried && verdict.final);
+    assert(verdict.final && verdict.carried === (rule === undefined));
     return 'yes';
   } catch (error) {
     if (error instanceof OtherDecision) {

@@ -25,7 +25,7 @@ def judge(case: dict[str, Any]) -> str:
         return "other"
     except (Invalid, Inconclusive):
         return "invalid"
-    assert verdict.carried and verdict.final
+    assert verdict.final and verdict.carried == ("rule" not in case)
     return "yes"
 
 

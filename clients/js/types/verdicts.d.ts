@@ -2,6 +2,7 @@ export type Decision = import('./verifying.js').Decision;
 export type Founded = import('./verifying.js').Founded;
 export type Members = import('./verifying.js').Members;
 export type Verdict = {
+    id: string;
     text: string;
     statement: Members;
     document?: Members;

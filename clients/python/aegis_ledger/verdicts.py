@@ -15,7 +15,7 @@ from .verifying import (
 )  # fmt: skip
 
 HEAD_TYPE = "application/vnd.aegis.verdicts.v1+json"
-NUMBER, DIGEST, TEXT = "0|[1-9][0-9]{0,19}", "[0-9a-f]{64}", "(?s).*"
+NUMBER, DIGEST, TEXT, PROPOSAL = "0|[1-9][0-9]{0,19}", "[0-9a-f]{64}", "(?s).*", "prop_[0-9]+"
 # A shape is a pattern for a text, a list with the items' shape, or a dictionary. `?` marks an optional field.
 FILE = {
     "version": "1", "verdict": TEXT, "document?": TEXT, "committee_changes": [TEXT],
@@ -25,11 +25,11 @@ FILE = {
     },
 }  # fmt: skip
 VERDICT = {
-    "answer": "yes|no|option", "asked": "members|deciders|meeting|chosen|rule|signer", "closing?": DIGEST,
-    "cluster": DIGEST, "elected?": [TEXT], "electors": NUMBER, "final_at": NUMBER, "incarnation": NUMBER,
-    "number": NUMBER, "opponents?": NUMBER,
+    "answer": "yes|no|option", "asked": "members|deciders|meeting|chosen|rule|signer", "changes?": DIGEST,
+    "closing?": DIGEST, "cluster": DIGEST, "conflict?": PROPOSAL, "elected?": [TEXT], "electors": NUMBER,
+    "final_at": NUMBER, "incarnation": NUMBER, "number": NUMBER, "opponents?": NUMBER,
     "outcome": "approved|rejected|no_quorum|no_consensus|cancelled|expired", "previous?": DIGEST,
-    "proposal": "prop_[0-9]+", "proposal_digest": DIGEST, "rule?": TEXT, "rule_version?": NUMBER, "signer?": TEXT,
+    "proposal": PROPOSAL, "proposal_digest": DIGEST, "rule?": TEXT, "rule_version?": NUMBER, "signer?": TEXT,
     "space": TEXT, "supporters?": NUMBER, "version": "1",
 }  # fmt: skip
 GROUPS = {
@@ -48,9 +48,14 @@ class Verdict(NamedTuple):
     unproved: bool
 
     @property
+    def id(self) -> str:
+        """The lasting id: the incarnation, the space and the number, like `0/default/17`."""
+        return "{incarnation}/{space}/{number}".format_map(self.statement)
+
+    @property
     def carried(self) -> bool:
-        """Whether the answer is yes, and the author has not chosen the electors."""
-        return self.statement["answer"] == "yes" and self.statement["asked"] != "chosen"
+        """Whether the whole group has said yes: the members, the deciders or a meeting."""
+        return self.statement["answer"] == "yes" and self.statement["asked"] in ("members", "deciders", "meeting")
 
     @property
     def final(self) -> bool:
@@ -96,6 +101,8 @@ class Expectation:
         if not isinstance(found, Verdict):
             return "may have gone on: this file shows only a round, so get the verdict"
         said = found.statement
+        if "conflict" in said:
+            return f"has the answer no: it was approved, but conflicts with {said['conflict']}"
         if said["answer"] == "no":
             return f"has the answer no: its outcome is {said['outcome']}"
         if said["answer"] == "option":
