@@ -19,6 +19,7 @@ pub const CHECKPOINT: &str = "checkpoint";
 pub const DECISIONS: &str = "decisions.jsonl";
 pub const MEMBERS: &str = "members.jsonl";
 pub const DELEGATIONS: &str = "delegations.jsonl";
+pub const PARAMETERS: &str = "parameters.jsonl";
 pub const PROPOSALS: &str = "proposals";
 /// The files in the folder of a proposal.
 pub const RECORD: &str = "proposal.json";

@@ -22,6 +22,7 @@ pub const APPEAL: ApiPath<Appeal> = ApiPath::new("/proposals/{id}/appeals");
 pub const EFFECTIVENESS: ApiPath<Effectiveness> = ApiPath::new("/proposals/{id}/effectiveness");
 pub const POLICIES: ApiPath<PolicyList> = ApiPath::new("/policies");
 pub const POLICY: ApiPath<PolicyInForce> = ApiPath::new("/policies/{name}");
+pub const PARAMETERS: ApiPath<crate::parameters::ParameterList> = ApiPath::new("/parameters");
 pub const MODULES: ApiPath<ModuleList> = ApiPath::new("/modules");
 pub const DELEGATIONS: ApiPath<DelegationList> = ApiPath::new("/delegations");
 

@@ -11,7 +11,6 @@ use crate::page;
 use crate::path::ApiPath;
 use crate::values::{Text, Time};
 
-pub const LIST: ApiPath<ParameterList> = ApiPath::new("/parameters");
 pub const READ: ApiPath<ParameterAnswer> = ApiPath::new("/parameters/{name}");
 pub const HISTORY: ApiPath<ParameterHistory> = ApiPath::new("/parameters/{name}/history");
 

@@ -67,7 +67,8 @@ struct Rotation {
 }
 
 impl Rotation {
-    fn of(client: &Client) -> Self {
+    fn of(client: &Client, trusted: &TrustedSpace) -> Self {
+        let client = client.in_space_with_id(trusted.space.as_ref());
         Self { nodes: client.endpoints().map(|endpoint| client.among(&[endpoint.to_owned()])).collect(), at: 0 }
     }
 
@@ -122,12 +123,18 @@ pub struct VerdictFeed<'t> {
 }
 
 impl<'t> VerdictFeed<'t> {
-    /// Begins after `cursor`. The client must read from the trusted space.
+    /// Begins after `cursor`.
     pub fn new(client: &Client, trusted: &'t TrustedSpace, cursor: VerdictCursor) -> Result<Self, DecidedError> {
         if (cursor.cluster, &cursor.space) != (trusted.genesis.cluster_id(), &trusted.space) {
             return Err(DecidedError::OtherCursor);
         }
-        Ok(Self { nodes: Rotation::of(client), trusted, cursor, page: VecDeque::new(), needs_document: |_| true })
+        Ok(Self {
+            nodes: Rotation::of(client, trusted),
+            trusted,
+            cursor,
+            page: VecDeque::new(),
+            needs_document: |_| true,
+        })
     }
 
     /// Chooses the verdicts at which the feed stops if their documents are erased. By default these are all.
@@ -208,9 +215,8 @@ pub struct ParameterWatch<'t> {
 }
 
 impl<'t> ParameterWatch<'t> {
-    /// The client must read from the trusted space.
     pub fn new(client: &Client, trusted: &'t TrustedSpace, name: Name) -> Self {
-        Self { nodes: Rotation::of(client), trusted, name, last: None }
+        Self { nodes: Rotation::of(client, trusted), trusted, name, last: None }
     }
 
     /// Reads the present version, and waits for its proof for `timeout` at most. It fails with the refusal

@@ -34,6 +34,14 @@ pub async fn of_agent(client: &Client, agent: &AgentId) -> Result<Option<SpaceId
     Ok(is_there.then_some(id))
 }
 
+/// Returns the space to which a proposal goes: that of its author, or else that of the client.
+pub(crate) async fn of_author(client: &Client, author: Option<&AgentId>) -> Result<Option<SpaceId>, ClientError> {
+    match author {
+        Some(id) => of_agent(client, id).await,
+        None => current(client).await,
+    }
+}
+
 /// Like [`Client::caller`]. It never returns `None`.
 pub async fn of_caller(client: &Client) -> Result<Option<CallerSpace>, ClientError> {
     client.caller().await.map(Some)

@@ -331,6 +331,12 @@ impl Client {
         Self { space: Some(space.clone()), ..self.copy() }
     }
 
+    /// Like [`Self::in_space`], with the id of the space, or `None` for `default`.
+    pub fn in_space_with_id(&self, space: Option<&aegis_ledger::SpaceId>) -> Self {
+        let id = space.map_or(aegis_ledger::DEFAULT_SPACE, aegis_ledger::SpaceId::as_str);
+        self.in_space(&id.parse().expect("an id is a valid name"))
+    }
+
     /// Returns a copy of this client that reads from all spaces that its token may read.
     pub fn in_all_spaces(&self) -> Self {
         Self { space: None, ..self.copy() }

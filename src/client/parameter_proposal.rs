@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use aegis_answers::parameters;
-use aegis_ledger::{Name, ProblemCode, ProposalType};
+use aegis_ledger::{AgentId, Name, ProblemCode, ProposalType};
 use serde::Serialize;
 use serde_json::value::RawValue;
 
 use crate::error::ClientError;
+use crate::home;
 use crate::nodes::Client;
 
 const TITLE_CHARS_MAX: usize = 200;
@@ -58,7 +59,8 @@ struct ChangeContent<'d> {
 
 impl ParameterProposal {
     /// Returns the document, for [`document_of`](crate::proposing::document_of). Its vote opens at once.
-    pub async fn document(&self, client: &Client) -> Result<String, ClientError> {
+    pub async fn document(&self, client: &Client, author: Option<&AgentId>) -> Result<String, ClientError> {
+        let client = &client.in_space_with_id(home::of_author(client, author).await?.as_ref());
         let mut if_versions = BTreeMap::new();
         for name in self.values.keys() {
             let version = match self.condition {

@@ -32,11 +32,7 @@ pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) 
         let (found, allowed) = (document.len(), DOCUMENT_BYTES_MAX);
         return Err(ProposingError::TooLong { found, allowed }.into());
     }
-    let space = match author {
-        Some(id) => home::of_agent(client, id).await?,
-        None => home::current(client).await?,
-    };
-    let document = match space {
+    let document = match home::of_author(client, author).await? {
         Some(space) => Document::with_space(&document, &space),
         None => document,
     };

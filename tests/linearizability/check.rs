@@ -11,7 +11,7 @@ use serde::Deserialize;
 
 const TIMEOUT: Duration = Duration::from_secs(300);
 
-/// A call on a list that only grows.
+/// A call on a list that only grows: of proposals, of ballots, or of the versions of a parameter.
 #[derive(Clone, Debug, Deserialize)]
 struct Call {
     list: String,
@@ -21,6 +21,9 @@ struct Call {
     adds: bool,
     /// The length of the list after the call, if the answer tells it.
     length: Option<u64>,
+    /// A length that the list did not have, because of which a conditional change has failed.
+    #[serde(default)]
+    unlike: Option<u64>,
 }
 
 #[derive(Clone)]
@@ -45,7 +48,7 @@ impl Model for GrowingList {
 
     fn step(before: &u64, call: &Call) -> (bool, u64) {
         let after = before + u64::from(call.adds);
-        (call.length.is_none_or(|length| length == after), after)
+        (call.length.is_none_or(|length| length == after) && call.unlike != Some(after), after)
     }
 }
 

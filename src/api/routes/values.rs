@@ -2,10 +2,10 @@
 
 use aegis_answers::parameters::{self, Parameter, ParameterAnswer, ParameterHistory, ParameterList};
 use aegis_answers::{ProblemDocument, schema};
-use aegis_ledger::{Name, ParameterRecord, ProblemCode, ReportWeights, query};
+use aegis_ledger::{Name, ParameterRecord, ProblemCode, ReportWeights, SpaceId, query};
 
 use super::long_poll::LongPoll;
-use crate::backend::Consistency;
+use crate::backend::{Consistency, LedgerView};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -14,10 +14,10 @@ use crate::server::reply::{HandlerResult, Reply};
 
 /// List parameters
 ///
-/// The parameters that decisions have set in the caller's space, sorted by name.
+/// The parameters that decisions have set in the space that `space` names, or else in `default`, sorted by name.
 #[utoipa::path(
     get,
-    path = parameters::LIST.template(),
+    path = aegis_answers::governance::PARAMETERS.template(),
     operation_id = "list_parameters",
     tag = "governance",
     params(super::parameters::Paged, super::parameters::ConsistencyParameter),
@@ -26,8 +26,7 @@ use crate::server::reply::{HandlerResult, Reply};
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut asked = call.query()?;
     let page = asked.page::<Name>()?;
-    let view = call.read(asked.finish()?).await?;
-    let space = call.own_space();
+    let (view, space) = read_space(call, asked.finish()?).await?;
     call.answer_from(view, move |archive| {
         let found = query::parameters(archive, space.as_ref(), page.after.as_ref(), page.limit)?;
         let listed = ListPage::fill(found.items, found.next, |it| Ok((it.name.clone(), Parameter::from(it))))?;
@@ -69,9 +68,9 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     loop {
         values.mark_unchanged();
         verdicts.mark_unchanged();
-        let view = call.read_for_own_space(consistency).await?;
+        let (view, space) = read_space(call, consistency).await?;
         let (archive, index) = (&*view.archive, view.index);
-        let record = ParameterRecord::find(archive, call.own_space().as_ref(), &name)?;
+        let record = ParameterRecord::find(archive, space.as_ref(), &name)?;
         let is_news = record.as_ref().is_some_and(|record| record.version > after);
         let mut change = &mut values;
         if is_news || long_poll.is_over() {
@@ -111,8 +110,7 @@ pub(crate) async fn history(call: &Call) -> HandlerResult {
     let name = name_in(call)?;
     let mut asked = call.query()?;
     let page = asked.page::<ParameterVersionNo>()?;
-    let view = call.read(asked.finish()?).await?;
-    let space = call.own_space();
+    let (view, space) = read_space(call, asked.finish()?).await?;
     call.answer_from(view, move |archive| {
         let found = query::parameter_history(archive, space.as_ref(), &name, page.after.unwrap_or(0), page.limit)?;
         if found.items.is_empty() && page.after.is_none() {
@@ -122,6 +120,11 @@ pub(crate) async fn history(call: &Call) -> HandlerResult {
         Ok(ParameterHistory { versions: listed.items, next_cursor: listed.next_cursor })
     })
     .await
+}
+
+/// Returns the space that the request names, or `default`. Its parameters are the cluster's, so all spaces may read them.
+async fn read_space(call: &Call, consistency: Consistency) -> Result<(LedgerView, Option<SpaceId>), Problem> {
+    Ok((call.read_unfiltered(consistency).await?, call.read_access().only.flatten()))
 }
 
 fn name_in(call: &Call) -> Result<Name, Problem> {

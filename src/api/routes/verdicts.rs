@@ -1,8 +1,10 @@
 //! The verdicts of a proposal and of a space.
+//!
+//! A proof has the changes of the committee, which belong to `default`. So the handlers read an unfiltered view.
 
 use aegis_answers::{PAGE_ITEMS_MAX, ProblemDocument, schema};
 use aegis_ledger::query::{self, Finality};
-use aegis_ledger::{Archive, ProblemCode, ProposalRecord, Record as _, Refusal};
+use aegis_ledger::{Archive, DEFAULT_SPACE, ProblemCode, ProposalRecord, Record as _, Refusal, SpaceId, SpaceRecord};
 
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;
@@ -109,8 +111,12 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let (mut consistency, mut change) = (parameters.finish()?, call.backend().verdict_changes());
     loop {
         change.mark_unchanged();
-        let view = call.read_for_own_space(consistency).await?;
+        let view = call.read_unfiltered(consistency).await?;
         let (space, backend) = (call.own_space(), call.backend().clone());
+        let record = space.as_ref().map(|id| SpaceRecord::read(&*view.archive, id)).transpose()?.flatten();
+        if !call.read_access().sees(record.as_ref()) {
+            return Err(Problem::unknown_space(space.as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str)));
+        }
         // A caller that has more verdicts than there are must learn of the restore at once.
         if query::signed_verdicts(&*view.archive, space.as_ref())? != after || long_poll.is_over() {
             let page = move |archive: &dyn Archive| {

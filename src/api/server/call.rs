@@ -240,17 +240,6 @@ impl Call {
         read_access.only.as_ref().unwrap_or(&read_access.own).clone()
     }
 
-    /// Like [`Self::read_unfiltered`], for a caller who may read its [own space](Self::own_space). Proofs need this view,
-    /// since the changes of the committee belong to `default`.
-    pub(crate) async fn read_for_own_space(&self, consistency: Consistency) -> Result<LedgerView, Problem> {
-        let view = self.read_unfiltered(consistency).await?;
-        let space = self.own_space().map(|id| SpaceRecord::read(&*view.archive, &id)).transpose()?.flatten();
-        if self.read_access().sees(space.as_ref()) {
-            return Ok(view);
-        }
-        Err(Problem::unknown_space(self.own_space().as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str)))
-    }
-
     /// Runs a large read, and returns the result as JSON.
     pub(crate) async fn answer<T: Serialize + Send + 'static>(
         &self,

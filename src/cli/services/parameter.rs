@@ -106,7 +106,8 @@ pub(crate) async fn run(context: &mut Context<'_>, command: ParameterCommand) ->
             }
         }
         ParameterCommand::List => {
-            let (client, list) = (client_of_space(context).await?.0, parameters::LIST.target().largest_pages());
+            let (client, list) =
+                (client_of_space(context).await?.0, aegis_answers::governance::PARAMETERS.target().largest_pages());
             if context.wants_json() {
                 return show_list(context, &client, &list).await;
             }
@@ -161,7 +162,7 @@ async fn propose(context: &mut Context<'_>, mut args: ProposeParameterArgs) -> R
         description: args.description,
         period_s: args.period,
     };
-    let text = change.document(&client).await?;
+    let text = change.document(&client, args.author.agent()).await?;
     let mut document = args.author.document(&client, &text).await?;
     let receipt = args.author.send_in_tier(&mut context.console, &client, &mut document).await?;
     let id = receipt.proposal_id.to_string();

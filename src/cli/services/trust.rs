@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use aegis_client::{Client, DecidedError, TrustedSpace, VerdictFault, home, trusted};
-use aegis_ledger::{DEFAULT_SPACE, SpaceId};
+use aegis_ledger::SpaceId;
 use aegis_offline::folder::GENESIS;
 use aegis_verify::EpochError;
 use clap::Args;
@@ -49,8 +49,7 @@ pub(super) async fn client_of_space(context: &Context<'_>) -> Result<(Client, Op
         Some(_) => home::current(&client).await?,
         None => context.global.agent.as_ref().and_then(|(agent, _)| agent.space()),
     };
-    let name = space.as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str).parse().expect("an id is a valid name");
-    Ok((client.in_space(&name), space))
+    Ok((client.in_space_with_id(space.as_ref()), space))
 }
 
 impl From<DecidedError> for Failure {

@@ -3,8 +3,7 @@
 use aegis_answers::governance::{
     self, Appeal, Delegation, Effectiveness, ElectorList, Evidence, PolicyInForce, PolicyList, ProposalElector, Setting,
 };
-use aegis_answers::parameters::{self, Parameter};
-use aegis_ledger::{AgentId, Name, ProposalNo};
+use aegis_ledger::{AgentId, Name, ProposalNo, Scalar};
 
 use crate::answer::Answer;
 use crate::error::ClientError;
@@ -21,9 +20,10 @@ impl Client {
         self.read(&governance::POLICY.of(name)).await
     }
 
-    /// Lists the parameters that decisions have set.
-    pub async fn parameters(&self) -> Result<Vec<Parameter>, ClientError> {
-        self.read_all(&parameters::LIST.target().largest_pages()).await
+    /// Lists the parameters that decisions have set. Fails if a value is an object or an array; [`governance::PARAMETERS`] reads any JSON.
+    pub async fn parameters(&self) -> Result<Vec<Setting<Scalar>>, ClientError> {
+        let listed = self.fetch_all(&governance::PARAMETERS.target().largest_pages()).await?;
+        listed.iter().map(|it| serde_json::from_str(it.get()).map_err(ClientError::context("a parameter"))).collect()
     }
 
     /// Lists the modules that decisions have enabled or disabled.

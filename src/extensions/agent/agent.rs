@@ -157,7 +157,9 @@ impl ModelAgent {
                 Ok(self.submit(&proposal.document().map_err(wrong)?.to_string(), None).await?)
             }
             "parameter" => match read::<crate::parameters::ParameterAction>(name, arguments)? {
-                asked if asked.action == "propose" => self.submit(&asked.document(&self.client).await?, None).await,
+                asked if asked.action == "propose" => {
+                    self.submit(&asked.document(&self.client, &self.id).await?, None).await
+                }
                 asked => asked.read(&self.client, &self.id, &self.trust).await,
             },
             "look_up" => {

@@ -39,14 +39,14 @@ impl ParameterAction {
         self.name.as_deref().unwrap_or_default().parse().map_err(|error| wrong(format!("`name`: {error}")))
     }
 
-    pub(super) async fn document(&self, client: &Client) -> Result<String, AgentError> {
+    pub(super) async fn document(&self, client: &Client, author: &AgentId) -> Result<String, AgentError> {
         let value: Result<Option<Box<RawValue>>, _> =
             serde_json::from_str(self.value_json.as_deref().unwrap_or_default());
         let value = value.map_err(|error| wrong(format!("`value_json` is not JSON: {error}")))?;
         let condition = self.if_version.map_or(ChangeCondition::Unchanged, ChangeCondition::Version);
         let proposal =
             ParameterProposal { values: [(self.name()?, value)].into(), condition, ..ParameterProposal::default() };
-        Ok(proposal.document(client).await?)
+        Ok(proposal.document(client, Some(author)).await?)
     }
 
     pub(super) async fn read(
@@ -57,10 +57,11 @@ impl ParameterAction {
     ) -> Result<Value, AgentError> {
         let list = match self.action.as_str() {
             "get" => return self.get(client, agent, trust).await,
-            "list" => parameters::LIST.target().unparsed(),
+            "list" => aegis_answers::governance::PARAMETERS.target().unparsed(),
             "history" => parameters::HISTORY.of(self.name()?).unparsed(),
             _ => return Err(wrong("`action` must be get, list, history or propose")),
         };
+        let client = client.in_space_with_id(agent.space().as_ref());
         Ok(client.fetch(&list.with("limit", PAGE).with_some("cursor", self.page.as_ref())).await?.read()?)
     }
 

@@ -32,8 +32,7 @@ fn emergency(action: &str, target: &str) -> Value {
 }
 
 fn parameter(world: &World, name: &str) -> Option<String> {
-    let setting = SettingRecord::<Scalar>::read(&world.tables, name).unwrap();
-    setting.map(|setting| setting.value.as_json().to_owned())
+    ParameterRecord::find(&world.tables, None, &name.parse().unwrap()).unwrap()?.value
 }
 
 fn module(world: &World, name: &str) -> Option<bool> {

@@ -3,6 +3,7 @@
 pub mod auditors;
 mod deciders;
 mod drill;
+mod follower;
 mod forked;
 mod orders;
 mod rulebook;

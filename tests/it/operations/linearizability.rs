@@ -13,6 +13,7 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 use tokio::time::MissedTickBehavior;
 
+use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, bin, client, eventually, read};
 use crate::support::faults::Partition;
 use crate::support::files::project;
@@ -88,6 +89,62 @@ impl Clients {
         }
     }
 
+    /// Repeats a request at one node after another, until it succeeds or gets this status.
+    async fn ask(&self, first: usize, refusal: u16, request: impl Fn(&str) -> RequestBuilder) -> Option<Value> {
+        let mut node = first;
+        let answer = eventually("a node answers", || {
+            node += 1;
+            let sent = request(&self.roots[node % self.roots.len()]).bearer_auth(&self.token).send();
+            async move {
+                let answer = sent.await.ok()?;
+                if answer.status() == refusal {
+                    Some(None)
+                } else {
+                    Some(Some(answer.error_for_status().ok()?.json().await.ok()?))
+                }
+            }
+        });
+        answer.await
+    }
+
+    async fn get(&self, first: usize, path: &str) -> Value {
+        self.ask(first, 0, |root| self.http.get(format!("{root}{path}"))).await.unwrap()
+    }
+
+    /// Changes a parameter again and again, on the condition that nobody else was faster.
+    async fn change(&self, first: usize) {
+        for turn in (first..).take_while(|_| !self.is_over.get()) {
+            let found = self.ask(turn, 404, |root| self.http.get(format!("{root}/parameters/flag"))).await;
+            let (version, began) = (found.map_or(0, |it| it["parameter"]["version"].as_u64().unwrap()), self.now());
+            if self.is_changed_from(turn, version).await {
+                self.record("flag", began, true, Some(version + 1));
+            } else {
+                let call =
+                    json!({"list": "flag", "began": began, "ended": self.now(), "adds": false, "unlike": version});
+                self.history.borrow_mut().push(call);
+            }
+        }
+    }
+
+    async fn is_changed_from(&self, node: usize, version: u64) -> bool {
+        let content = json!({"parameters": {"flag": version + 1}, "if_versions": {"flag": version}});
+        let document = json!({"title": "Flag", "description": "", "type": "configuration_change", "content": content, "open": true});
+        let (began, key) = (self.now(), format!("flag-{node}-{}", self.now()));
+        let propose =
+            |root: &str| self.http.post(format!("{root}/proposals")).header("idempotency-key", &key).json(&document);
+        let Some(receipt) = self.ask(node, 422, propose).await else {
+            return false;
+        };
+        let proposal = receipt["proposal_id"].as_str().unwrap().to_owned();
+        self.record("proposals", began, true, Some(proposal.strip_prefix("prop_").unwrap().parse().unwrap()));
+        let (path, form) =
+            (format!("/proposals/{proposal}"), self.get(node, &format!("/proposals/{proposal}/ballot")).await);
+        let [aud, digest] = ["aud", "digest"].map(|field| form[field].as_str().unwrap().parse().unwrap());
+        self.post(node, "/votes", &BallotTerms { aud, proposal, digest }.vote(VOTERS, "for")).await;
+        let file = self.get(node, &format!("{path}/verdict?wait=1s")).await;
+        serde_json::from_str::<Value>(file["verdict"].as_str().unwrap()).unwrap()["answer"] == "yes"
+    }
+
     /// Each node has a reader of its own, which stays when the node is cut off.
     async fn read(&self, root: &str) {
         let get = async |path: String| {
@@ -100,6 +157,11 @@ impl Clients {
             let (began, proposal) = (self.now(), self.vote.borrow().0.clone());
             if let Some(shown) = get(format!("/proposals/{proposal}")).await {
                 self.record(&proposal, began, false, Some(shown["votes"]["total"].as_u64().unwrap()));
+            }
+            let began = self.now();
+            if let Some(Value::Object(shown)) = get("/parameters/flag".to_owned()).await {
+                assert_eq!(shown["parameter"]["value"], shown["parameter"]["version"]);
+                self.record("flag", began, false, shown["parameter"]["version"].as_u64());
             }
             pace.tick().await;
         }
@@ -146,6 +208,10 @@ async fn disturb(cluster: &mut Cluster, clients: &Clients, rounds: usize) {
 async fn history(consistency: &'static str, rounds: usize) -> Vec<Value> {
     let mut cluster = Cluster::start(3).await;
     cluster.register(1, VOTERS).await;
+    cluster.cli_ok(&["cluster", "name-deciders", &format!("a{VOTERS}")]);
+    let policy = cluster.data().join("policy.json");
+    std::fs::write(&policy, cluster.cli_ok(&["policy", "show", "services-significant", "-o", "json"])).unwrap();
+    cluster.cli_ok(&["policy", "install", policy.to_str().unwrap(), "--category", "significant"]);
     let clients = Clients {
         http: client(PATIENCE),
         roots: cluster.ids().into_iter().map(|id| cluster.url(id, "")).collect(),
@@ -160,8 +226,11 @@ async fn history(consistency: &'static str, rounds: usize) -> Vec<Value> {
     clients.vote.replace((clients.propose(0, true).await, Vec::new()));
     let writers = join_all((0..WRITERS).map(|first| clients.write(first)));
     let readers = join_all(clients.roots.iter().map(|root| clients.read(root)));
-    tokio::join!(writers, readers, disturb(&mut cluster, &clients, rounds));
-    clients.history.take()
+    let changers = join_all((0..2).map(|first| clients.change(first)));
+    tokio::join!(writers, readers, changers, disturb(&mut cluster, &clients, rounds));
+    let history = clients.history.take();
+    assert!(history.iter().any(|call| call["unlike"].as_u64() > Some(0)), "no changes of the parameter have met");
+    history
 }
 
 fn verdict(history: &[Value]) -> String {

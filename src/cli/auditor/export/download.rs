@@ -5,7 +5,7 @@ use std::io::{BufWriter, Write as _};
 
 use aegis_answers::export::{
     BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS, EVIDENCE, GENESIS,
-    MEMBERS, Manifest, PROPOSALS, RECORD, RESULTS, VOTES, follow_ups, of_proposal, proof_name,
+    MEMBERS, Manifest, PARAMETERS, PROPOSALS, RECORD, RESULTS, VOTES, follow_ups, of_proposal, proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
@@ -126,6 +126,7 @@ impl<'e> Exporter<'e> {
         let list = agents::LIST.target().largest_pages();
         self.counts.members = self.merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(())).await?.listed;
         self.save_list(governance::DELEGATIONS.target().largest_pages(), DELEGATIONS).await?;
+        self.save_list(governance::PARAMETERS.target().largest_pages(), PARAMETERS).await?;
         self.save_checkpoint().await?;
         self.check_complete(&decisions)?;
         Ok(self.counts)

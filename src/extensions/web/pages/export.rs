@@ -6,7 +6,8 @@ use std::sync::LazyLock;
 
 use aegis_answers::export::{
     BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS, EVIDENCE, ExportHead,
-    GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, RECORD, RESULTS, VERSION, VOTES, follow_ups, of_proposal, proof_name,
+    GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, PARAMETERS, RECORD, RESULTS, VERSION, VOTES, follow_ups, of_proposal,
+    proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
@@ -124,6 +125,7 @@ impl ZippedExport<'_> {
         }
         self.add_list(MEMBERS, agents::LIST.target().with("space", space)).await?;
         self.add_list(DELEGATIONS, governance::DELEGATIONS.target().with("space", space)).await?;
+        self.add_list(PARAMETERS, governance::PARAMETERS.target().with("space", space)).await?;
         if shell.has_committee {
             self.add_committees().await?;
         }

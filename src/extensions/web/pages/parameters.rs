@@ -30,7 +30,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
         let page = read(api, target.with_some("cursor", cursor)).await?;
         (page.versions, page.next_cursor)
     } else {
-        let target = parameters::LIST.target().with_some("space", space.as_ref());
+        let target = aegis_answers::governance::PARAMETERS.target().with_some("space", space.as_ref());
         let page = read(api, target.with_some("cursor", cursor)).await?;
         (page.parameters, page.next_cursor)
     };

@@ -190,7 +190,7 @@ fn outsiders_read_no_text_of_a_private_space() {
         Table::Events,
         // A reader needs the digest from a ballot to find a row.
         Table::Justifications,
-        // All spaces share them.
+        // All spaces share them, up to level 9.
         Table::Parameters,
     ];
     assert_eq!(shown, expected.into());

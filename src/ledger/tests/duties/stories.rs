@@ -31,6 +31,8 @@ pub fn stories() -> Vec<Story> {
         ("delegations that do not count", uncounted_delegations()),
         ("a large electorate", large_electorate()),
         ("deleted ballots", deleted_ballots()),
+        ("a signed verdict", signed_verdict()),
+        ("parameters of level 9", earlier_parameters()),
         ("a logo", logo()),
         ("a standby", standby()),
         ("a token", token(allowing(acts::AllowSigners {}))),
@@ -108,6 +110,22 @@ fn approve(world: &mut World, no: ProposalNo) {
         }
     }
     world.certify_waiting();
+}
+
+fn signed_verdict() -> World {
+    let mut world = cluster(Level::LATEST, 4);
+    let no = propose(&mut world, &json!({}));
+    approve(&mut world, no);
+    world.final_file(no);
+    world
+}
+
+fn earlier_parameters() -> World {
+    let mut world = cluster(Level::Nine, 0);
+    let no = propose(&mut world, &json!({"type": "configuration_change"}));
+    approve(&mut world, no);
+    wait_for_decisions(&mut world);
+    world
 }
 
 fn deleted_ballots() -> World {

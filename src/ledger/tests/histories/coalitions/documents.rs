@@ -56,6 +56,8 @@ impl Draw<'_> {
                 json!({"deciders": coalition}),
                 json!({"committee": {"rotate": seat}}),
                 json!({"motto": "ours"}),
+                json!({"parameters": {"motto": ["ours"]}, "if_versions": {"motto": 0}}),
+                json!({"parameters": {"motto": null}, "overwrite": true}),
             ]),
             "policy_update" => {
                 let policy = self.policy();

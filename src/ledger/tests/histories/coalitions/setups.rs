@@ -36,6 +36,8 @@ enum Setup {
     Arbiter,
     /// The group uses the policy `panel`, and nobody gives the truth.
     Panel,
+    /// The group uses the rules for services.
+    Services,
 }
 
 impl Setup {
@@ -55,6 +57,7 @@ impl Setup {
             22..26 => Self::Deciders,
             26..29 if level.has_records() => Self::Panel,
             29..32 => Self::Arbiter,
+            32..37 if level.has_versions() => Self::Services,
             _ => Self::Plain,
         }
     }
@@ -97,7 +100,7 @@ impl Group {
         } else {
             group.allows_any_method = group.is_unanimous() && setup != Setup::Panel;
         }
-        group.is_sleepy = group.has_minority_coalition() && random.u8(..3) == 0;
+        group.is_sleepy = group.has_minority_coalition() && setup != Setup::Services && random.u8(..3) == 0;
         group.story.extend(group.is_sleepy.then(|| "the others miss first votes, and appeal".to_owned()));
         group.watch = Watch::of(&group);
         group
@@ -151,6 +154,13 @@ impl Group {
             }
             Setup::Neighbours => self.administer(acts::CreateSpace { space: name("club"), public: false }),
             Setup::Panel => self.administer(acts::InstallPanel { space: DEFAULT_SPACE.parse().unwrap() }),
+            Setup::Services => {
+                for category in Category::ALL {
+                    let policies = query::policies(&self.world.tables).unwrap();
+                    let policy = policies.get(&RuleSet::Services.policy_name(category)).unwrap().policy.clone();
+                    self.administer(acts::InstallPolicy { policy: Box::new(policy), category: Some(category) });
+                }
+            }
             Setup::Meeting => self.begin_meeting(),
             Setup::ApprovalRule => {
                 for member in self.everybody() {
