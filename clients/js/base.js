@@ -174,7 +174,8 @@ export class BaseClient {
    * @protected
    */
   _nodes;
-  #credential;
+  /** @protected */
+  _credential;
   /** @type {(url: string, options: RequestInit) => Promise<Response>} */
   #fetch;
   #hasServed = false;
@@ -195,7 +196,7 @@ export class BaseClient {
     this.acceptUncertified = options.acceptUncertified ?? false;
     this.#fetch = options.fetch ?? ((url, request) => fetch(url, request));
     this._nodes = nodesOf(endpoints);
-    this.#credential = new Credential(this._nodes, { token, agent, key, plainHttp });
+    this._credential = new Credential(this._nodes, { token, agent, key, plainHttp });
   }
 
   // Reading
@@ -789,27 +790,29 @@ export class BaseClient {
 
   /**
    * @param {string} path
+   * @param {string} [only] the node to ask, once
    * @protected
    */
-  async _read(path) {
-    return this.#ask({ method: 'GET', path });
+  async _read(path, only) {
+    return this.#ask({ method: 'GET', path }, 1, only);
   }
 
   /**
    * Sends a request, and once more with a new read pass if the node has asked for a credential.
    * @param {Request} request
    * @param {number} takers
+   * @param {string} [only]
    * @returns {Promise<string>}
    */
-  async #ask(request, takers = 1) {
+  async #ask(request, takers = 1, only = undefined) {
     try {
-      return await this.#askInTurn(request, takers);
+      return await this.#askInTurn(request, takers, only);
     } catch (error) {
       const needsPass = error instanceof Refused && error.status === 401 && request.path !== '/genesis';
-      if (!needsPass || !await this.#credential.renew(() => this._id())) {
+      if (!needsPass || !await this._credential.renew(() => this._id())) {
         throw error;
       }
-      return this.#askInTurn(request, takers);
+      return this.#askInTurn(request, takers, only);
     }
   }
 
@@ -817,9 +820,10 @@ export class BaseClient {
    * Asks one node after the other until `takers` of them have answered, and returns the last answer.
    * @param {Request} request
    * @param {number} takers
+   * @param {string} [only]
    * @returns {Promise<string>}
    */
-  async #askInTurn(request, takers) {
+  async #askInTurn(request, takers, only) {
     const needed = Math.min(takers, this._nodes.length);
     const end = now() + this.timeoutS;
     let isInDoubt = false;
@@ -828,7 +832,7 @@ export class BaseClient {
       const tried = {};
       let pauseS = PAUSE_S;
       let taken = 0;
-      for (const [place, node] of this._nodes.entries()) {
+      for (const [place, node] of (only ? [only] : this._nodes).entries()) {
         // The remaining time is divided among this node and those that may have to be asked after it.
         const shareS = this.timeoutS ? (end - now()) / (this._nodes.length - place) : ANSWER_S;
         const answer = await this.#exchange(node, request, Math.min(Math.max(shareS, ANSWER_MIN_S), ANSWER_S));
@@ -853,7 +857,7 @@ export class BaseClient {
         tried[node] = code ? `${detail} [${code}]` : detail;
       }
       // If no node has ever answered, the addresses are probably wrong, so there is no other attempt.
-      if (!(this.#hasServed || isInDoubt) || now() + pauseS > end) {
+      if (only || !(this.#hasServed || isInDoubt) || now() + pauseS > end) {
         throw isInDoubt && request.method !== 'GET' ? new Unanswered(request, tried) : new Unserved(tried);
       }
       await sleep(pauseS);
@@ -871,7 +875,7 @@ export class BaseClient {
    */
   async #exchange(node, { method, path, body }, limitS) {
     try {
-      const headers = { ...this.#credential.headers(), ...(body ? { 'content-type': 'application/json' } : {}) };
+      const headers = { ...this._credential.headers(), ...(body ? { 'content-type': 'application/json' } : {}) };
       const signal = AbortSignal.timeout(Math.ceil(limitS * 1000));
       const answer = await this.#fetch(`${node}${BASE}${path}`, { method, body, headers, signal, cache: 'no-store' });
       const text = await answer.text();

@@ -1,11 +1,15 @@
-// The client: its base, verdicts, and the requests for approvals and signatures.
+// The client: its base, verdicts, parameters, and the requests for approvals and signatures.
 
 import { BaseClient, NEWS_S, NO_COMMITTEE, PAUSE_S, now, pathOf, sleep, unlessAborted } from './base.js';
 import { listed } from './endpoints.js';
 import { AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
+import { feed } from './feed.js';
 import { foundedBy, newestSeats } from './foundings.js';
+import { ParameterReader, isUnknownParameter, parameterPath } from './parameters.js';
 import { isOwn, isRequestFor, runOf } from './requests.js';
+import { Rotation } from './rotation.js';
 import { canonical, sha256, votingDigest } from './signing.js';
+import { readAsMember, spaceId } from './spaces.js';
 import { expecting, verifyVerdict } from './verdicts.js';
 import { approvers, verifyRound } from './verifying.js';
 
@@ -13,10 +17,17 @@ const DAY_S = 86_400;
 const NOT_APPROVED = ['rejected', 'no_quorum', 'no_consensus', 'expired', 'cancelled'];
 // The cluster keeps the `jti` of a refused request too, so a name has several.
 const ATTEMPTS_MAX = 20;
+const TITLE_CHARS_MAX = 200;
 
 /** @typedef {import('./base.js').Asked} Asked */
 /** @typedef {import('./base.js').Members} Members */
 /** @typedef {import('./base.js').Proposal} Proposal */
+/** @typedef {import('./parameters.js').Parameter} Parameter */
+
+/**
+ * `space` is an id: by default that in the agent's id, or else `default`. `signal` ends a wait.
+ * @typedef {{ space?: string, signal?: AbortSignal }} SpaceOptions
+ */
 
 /**
  * The agents who have approved. If `isProved` is false, that is only the word of a node.
@@ -35,6 +46,8 @@ const ATTEMPTS_MAX = 20;
  */
 export class Client extends BaseClient {
   #foundings;
+  /** @type {Map<string, import('./parameters.js').Place>} */
+  #seenParameters = new Map();
 
   /**
    * @param {string | readonly string[]} endpoints
@@ -60,7 +73,7 @@ export class Client extends BaseClient {
    */
   async verdict(proposal, withinS, { signal, ...expected } = {}) {
     const [meet, end, founded] = [expecting(expected), now() + withinS, await this._founded()];
-    const genesis = !this.genesis && await this._believesNodes() ? await this._read('/genesis') : this._trusted();
+    const genesis = await this.#genesisForVerdicts();
     for (;;) {
       try {
         const text = await unlessAborted(this._read(pathOf(proposal, `verdict?wait=${this.#newsS(end)}s`)), signal);
@@ -82,11 +95,145 @@ export class Client extends BaseClient {
   }
 
   /**
+   * Verifies and returns each verdict after `cursor`, in order and without an end. It waits while no node answers. Act only
+   * on those that are `carried`, and then save their `cursor`.
+   *
+   * It throws `Restored` if a restore has lost delivered verdicts, and `Erased` at a verdict without a document, unless you
+   * set `allowErased`.
+   * @param {string} [cursor]
+   * @param {SpaceOptions & { allowErased?: boolean }} [options]
+   * @returns {AsyncGenerator<import('./feed.js').DeliveredVerdict, void, void>}
+   */
+  async* verdicts(cursor = '', { space, signal, allowErased = false } = {}) {
+    for await (const verdict of feed(this.#rotation(signal), await this.#trustedSpace(space), cursor, allowErased)) {
+      signal?.throwIfAborted();
+      yield verdict;
+    }
+  }
+
+  /**
+   * Reads a parameter, and verifies that a vote has set it. It waits for the proof for `timeoutS`.
+   *
+   * The proof does not show that the version is the newest, but this client never goes back to an earlier one.
+   * @param {string} name
+   * @param {SpaceOptions} [options]
+   * @returns {Promise<Parameter>}
+   */
+  async parameter(name, options = {}) {
+    return (await this.#parameterReader(name, options)).present(this.timeoutS);
+  }
+
+  /**
+   * Like `parameter`, and then returns later versions without an end. It can skip some. It waits while the parameter was
+   * never set, and while no node answers.
+   * @param {string} name
+   * @param {SpaceOptions} [options]
+   * @returns {AsyncGenerator<Parameter, void, void>}
+   */
+  async* watchParameter(name, options = {}) {
+    yield* (await this.#parameterReader(name, options)).versions();
+  }
+
+  /**
+   * Lists the parameters by name. It is one node's word.
+   * @param {{ space?: string }} [options]
+   */
+  parameters({ space } = {}) {
+    return this.each(`/parameters?space=${spaceId(this.agent, space)}`, 'parameters');
+  }
+
+  /**
+   * Lists all versions of a parameter, oldest first. It is one node's word.
+   * @param {string} name
+   * @param {{ space?: string }} [options]
+   */
+  parameterHistory(name, { space } = {}) {
+    return this.each(parameterPath(name, spaceId(this.agent, space), '/history'), 'versions');
+  }
+
+  /**
+   * Opens a vote on new values in the agent's space, and returns its id. `null` deletes a parameter.
+   *
+   * The values are set together, and only if each parameter still has its version in `ifVersions`, by default the present
+   * one. One that was never set has version 0. With `overwrite`, there are no such defaults, and the values also replace
+   * those of later proposals.
+   * @param {Members} values
+   * @param {{ ifVersions?: Record<string, number>, overwrite?: boolean, title?: string, description?: string, periodS?: number }} [options]
+   * @returns {Promise<string>}
+   */
+  async proposeParameters(values, { ifVersions = {}, overwrite = false, title, description, periodS } = {}) {
+    // Throws for `undefined`, which would silently leave a parameter out.
+    canonical([...Object.values(values), ...Object.values(ifVersions)]);
+    const names = Object.keys(values);
+    const unchanged = overwrite ? [] : names.filter((name) => !Object.hasOwn(ifVersions, name));
+    const present = await Promise.all(unchanged.map(async (name) => [name, await this.#reportedVersion(name)]));
+    const versions = [...present, ...Object.entries(ifVersions)];
+    const content = {
+      parameters: values, ...(versions.length && { if_versions: Object.fromEntries(versions) }), ...(overwrite && { overwrite }),
+    };
+    title ||= `Change ${names.join(', ')}`.slice(0, TITLE_CHARS_MAX);
+    return this.propose({
+      type: 'configuration_change', title, description: description || title, content, voting_period_s: periodS, open: true,
+    });
+  }
+
+  /**
+   * The ledger checks the condition, so the answer needs no proof.
+   * @param {string} name
+   * @returns {Promise<number>}
+   */
+  async #reportedVersion(name) {
+    try {
+      return (await this.get(parameterPath(name, spaceId(this.agent)))).parameter.version;
+    } catch (error) {
+      if (!isUnknownParameter(error)) {
+        throw error;
+      }
+      return 0;
+    }
+  }
+
+  /**
+   * @param {string} name
+   * @param {SpaceOptions} options
+   */
+  async #parameterReader(name, { space, signal }) {
+    return new ParameterReader(this.#rotation(signal), await this.#trustedSpace(space), name, this.#seenParameters);
+  }
+
+  /** @param {AbortSignal} [signal] */
+  #rotation(signal) {
+    return new Rotation(this._nodes, (path, node) => this._read(path, node), this.#newsS(Infinity), signal);
+  }
+
+  /** @param {string} [space] */
+  async #trustedSpace(space) {
+    const [id, genesis] = [spaceId(this.agent, space), await this.#genesisForVerdicts()];
+    return { id, genesis, founded: await this._founded(), acceptUncertified: this.acceptUncertified };
+  }
+
+  async #genesisForVerdicts() {
+    return !this.genesis && await this._believesNodes() ? this._read('/genesis') : this._trusted();
+  }
+
+  /**
    * Returns how long a node may wait for news. This must be less than the time that each node has to answer.
    * @param {number} end
    */
   #newsS(end) {
     return Math.floor(Math.max(0, Math.min(NEWS_S, this.timeoutS / (this._nodes.length + 1), end - now())));
+  }
+
+  /**
+   * @param {string} path
+   * @param {string} [only]
+   * @protected
+   */
+  async _read(path, only) {
+    if (path !== '/genesis') {
+      await readAsMember(this._credential, this.agent, () => this._id());
+    }
+    return super._read(path, only);
   }
 
   /** @protected */

@@ -123,3 +123,39 @@ export class Inconclusive extends AegisError {
 export class OtherDecision extends AegisError {
   get name() { return 'OtherDecision'; }
 }
+
+/** The nodes have an earlier state than was read before, so the cluster was restored or set back. */
+export class Behind extends AegisError {
+  get name() { return 'Behind'; }
+}
+
+/** A restore has lost verdicts that were delivered. `lost` names them. Undo what they have caused, and go on from `cursor`. */
+export class Restored extends AegisError {
+  get name() { return 'Restored'; }
+
+  /**
+   * @param {string} incarnation
+   * @param {string} lost
+   * @param {string} cursor
+   */
+  constructor(incarnation, lost, cursor) {
+    super(
+      `the cluster was restored as incarnation ${incarnation}, and has lost the verdicts ${lost}; undo what they have caused, `
+      + `and go on from the cursor ${cursor}`,
+    );
+    this.incarnation = incarnation;
+    this.lost = lost;
+    this.cursor = cursor;
+  }
+}
+
+/** The next verdict has no document, since that of `proposal` is erased. */
+export class Erased extends AegisError {
+  get name() { return 'Erased'; }
+
+  /** @param {string} proposal */
+  constructor(proposal) {
+    super(`the document of ${proposal} is erased; allowErased: true delivers its verdict anyway`);
+    this.proposal = proposal;
+  }
+}

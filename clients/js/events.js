@@ -4,6 +4,7 @@ import { Credential } from './credentials.js';
 import { nodesOf } from './endpoints.js';
 import { Invalid, Refused, Unencrypted } from './errors.js';
 import { sha256 } from './signing.js';
+import { readAsMember } from './spaces.js';
 
 const BASE = '/api/v1/consensus';
 // A node sends something at least every 20 s. After this time without data, the connection is closed.
@@ -38,6 +39,7 @@ export async function* follow(endpoints, { from = '', proposal = '', signal, ...
     signal?.throwIfAborted();
     const connection = new Connection(`${nodes[turn % nodes.length]}${BASE}`, credential, headers, signal);
     try {
+      await readAsMember(credential, identity.agent ?? '', () => connection.clusterId());
       from ||= await connection.present();
       const query = new URLSearchParams({ from, ...(proposal ? { proposal } : {}) });
       for await (const { id, event } of connection.messages(`/events?${query}`)) {
@@ -81,6 +83,10 @@ class Connection {
     signal?.addEventListener('abort', this.#stop);
   }
 
+  async clusterId() {
+    return sha256(await (await this.#fetch('/genesis')).text());
+  }
+
   /** Returns the position of the next new event. */
   async present() {
     const status = await (await this.#ask('/status')).json();
@@ -120,7 +126,7 @@ class Connection {
   /** @param {string} path */
   async #ask(path) {
     let answer = await this.#fetch(path);
-    if (answer.status === 401 && await this.credential.renew(async () => sha256(await (await this.#fetch('/genesis')).text()))) {
+    if (answer.status === 401 && await this.credential.renew(() => this.clusterId())) {
       await answer.body?.cancel();
       answer = await this.#fetch(path);
     }

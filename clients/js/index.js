@@ -4,6 +4,8 @@
 /** @typedef {import('./base.js').Asked} Asked */
 /** @typedef {import('./base.js').Proposal} Proposal */
 /** @typedef {import('./base.js').Receipt} Receipt */
+/** @typedef {import('./feed.js').DeliveredVerdict} DeliveredVerdict */
+/** @typedef {import('./parameters.js').Parameter} Parameter */
 /** @typedef {import('./panel.js').PanelDecision} PanelDecision */
 /** @typedef {import('./panel.js').Question} Question */
 /** @typedef {import('./panel.js').Reply} Reply */
@@ -16,8 +18,8 @@
 export { Client } from './client.js';
 export { Drafts, SharedState } from './drafts.js';
 export {
-  AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, OtherDecision, Pending, Refused, Unanswered,
-  Undecided, Unencrypted, Unserved,
+  AegisError, AlreadyUsed, BadKey, Behind, Erased, Inconclusive, Invalid, Mismatch, NotApproved, OtherDecision, Pending, Refused,
+  Restored, Unanswered, Undecided, Unencrypted, Unserved,
 } from './errors.js';
 export { follow } from './events.js';
 export { requiresApproval } from './guard.js';

@@ -90,18 +90,10 @@ export async function verify(proof, genesis, options = {}) {
 export async function verifyVerdict(text, genesis, founded, acceptUncertified) {
   try {
     const file = read(text);
-    if (file.version !== '1' && fits(file.version, NUMBER)) {
-      throw new Inconclusive(`the file has version ${file.version}, but this client knows only version 1`);
-    }
-    const [said, cluster] = [JSON.parse(file.verdict), await sha256(genesis)];
-    if (!fits(file, FILE) || !fits(said, VERDICT) || canonical(said) !== file.verdict) {
-      throw new Invalid('the file or its verdict does not have the fields and the form of version 1');
-    }
+    const verdict = await readVerdict(text, !file.proof);
+    const [said, cluster] = [verdict.statement, await sha256(genesis)];
     if (said.cluster !== cluster) {
       throw new Inconclusive(`it belongs to cluster ${said.cluster}, but the genesis document to ${cluster}`);
-    }
-    if ('document' in file && await sha256(file.document) !== said.proposal_digest) {
-      throw new Invalid('the document is not the one that the verdict names');
     }
     if ('closing' in said !== 'proof' in file) {
       throw new Invalid('the file must have a proof if the verdict names a closing, and otherwise none');
@@ -113,13 +105,33 @@ export async function verifyVerdict(text, genesis, founded, acceptUncertified) {
     } else if (!acceptUncertified) {
       throw new Inconclusive('no committee has signed the verdict; acceptUncertified: true accepts that');
     }
-    const document = 'document' in file ? read(file.document) : undefined;
-    const carried = said.answer === 'yes' && ['members', 'deciders', 'meeting'].includes(said.asked);
-    const id = `${said.incarnation}/${said.space}/${said.number}`;
-    return { id, text, statement: said, document, unproved: !file.proof, carried, final: true };
+    return verdict;
   } catch (error) {
     throw error instanceof AegisError ? error : new Invalid(`this is no valid verdict file or genesis document: ${error}`);
   }
+}
+
+/**
+ * Checks the form and the document of a verdict file, but not its proof.
+ * @param {string} text
+ * @param {boolean} unproved
+ * @returns {Promise<Verdict>}
+ */
+export async function readVerdict(text, unproved) {
+  const file = read(text);
+  if (file.version !== '1' && fits(file.version, NUMBER)) {
+    throw new Inconclusive(`the file has version ${file.version}, but this client knows only version 1`);
+  }
+  const said = JSON.parse(file.verdict);
+  if (!fits(file, FILE) || !fits(said, VERDICT) || canonical(said) !== file.verdict) {
+    throw new Invalid('the file or its verdict does not have the fields and the form of version 1');
+  }
+  if ('document' in file && await sha256(file.document) !== said.proposal_digest) {
+    throw new Invalid('the document is not the one that the verdict names');
+  }
+  const document = 'document' in file ? read(file.document) : undefined;
+  const carried = said.answer === 'yes' && ['members', 'deciders', 'meeting'].includes(said.asked);
+  return { id: `${said.incarnation}/${said.space}/${said.number}`, text, statement: said, document, unproved, carried, final: true };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { Credential } from './credentials.js';
 export declare const NEWS_S = 10;
 export declare const PAUSE_S = 0.5;
 export declare const NO_COMMITTEE: string;
@@ -110,6 +111,8 @@ export declare class BaseClient {
      * @protected
      */
     protected _nodes: string[];
+    /** @protected */
+    protected _credential: Credential;
     /**
      * @param {string | readonly string[]} endpoints
      * @param {string} [agent]
@@ -307,9 +310,10 @@ export declare class BaseClient {
     protected _knowsCommittee(): boolean;
     /**
      * @param {string} path
+     * @param {string} [only] the node to ask, once
      * @protected
      */
-    protected _read(path: string): Promise<string>;
+    protected _read(path: string, only?: string): Promise<string>;
 }
 /**
  * @param {string} proposal

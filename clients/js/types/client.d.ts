@@ -2,12 +2,22 @@ import { BaseClient } from './base.js';
 export type Asked = import('./base.js').Asked;
 export type Members = import('./base.js').Members;
 export type Proposal = import('./base.js').Proposal;
+export type Parameter = import('./parameters.js').Parameter;
+export type SpaceOptions = {
+    space?: string;
+    signal?: AbortSignal;
+};
 export type Approvers = string[] & {
     isProved: boolean;
 };
 /** @typedef {import('./base.js').Asked} Asked */
 /** @typedef {import('./base.js').Members} Members */
 /** @typedef {import('./base.js').Proposal} Proposal */
+/** @typedef {import('./parameters.js').Parameter} Parameter */
+/**
+ * `space` is an id: by default that in the agent's id, or else `default`. `signal` ends a wait.
+ * @typedef {{ space?: string, signal?: AbortSignal }} SpaceOptions
+ */
 /**
  * The agents who have approved. If `isProved` is false, that is only the word of a node.
  * @typedef {string[] & { isProved: boolean }} Approvers
@@ -44,6 +54,74 @@ export declare class Client extends BaseClient {
     verdict(proposal: string, withinS: number, { signal, ...expected }?: import('./verdicts.js').Expectation & {
         signal?: AbortSignal;
     }): Promise<import('./verdicts.js').Verdict>;
+    /**
+     * Verifies and returns each verdict after `cursor`, in order and without an end. It waits while no node answers. Act only
+     * on those that are `carried`, and then save their `cursor`.
+     *
+     * It throws `Restored` if a restore has lost delivered verdicts, and `Erased` at a verdict without a document, unless you
+     * set `allowErased`.
+     * @param {string} [cursor]
+     * @param {SpaceOptions & { allowErased?: boolean }} [options]
+     * @returns {AsyncGenerator<import('./feed.js').DeliveredVerdict, void, void>}
+     */
+    verdicts(cursor?: string, { space, signal, allowErased }?: SpaceOptions & {
+        allowErased?: boolean;
+    }): AsyncGenerator<import('./feed.js').DeliveredVerdict, void, void>;
+    /**
+     * Reads a parameter, and verifies that a vote has set it. It waits for the proof for `timeoutS`.
+     *
+     * The proof does not show that the version is the newest, but this client never goes back to an earlier one.
+     * @param {string} name
+     * @param {SpaceOptions} [options]
+     * @returns {Promise<Parameter>}
+     */
+    parameter(name: string, options?: SpaceOptions): Promise<Parameter>;
+    /**
+     * Like `parameter`, and then returns later versions without an end. It can skip some. It waits while the parameter was
+     * never set, and while no node answers.
+     * @param {string} name
+     * @param {SpaceOptions} [options]
+     * @returns {AsyncGenerator<Parameter, void, void>}
+     */
+    watchParameter(name: string, options?: SpaceOptions): AsyncGenerator<Parameter, void, void>;
+    /**
+     * Lists the parameters by name. It is one node's word.
+     * @param {{ space?: string }} [options]
+     */
+    parameters({ space }?: {
+        space?: string;
+    }): AsyncGenerator<import("./base.js").Members, any, any>;
+    /**
+     * Lists all versions of a parameter, oldest first. It is one node's word.
+     * @param {string} name
+     * @param {{ space?: string }} [options]
+     */
+    parameterHistory(name: string, { space }?: {
+        space?: string;
+    }): AsyncGenerator<import("./base.js").Members, any, any>;
+    /**
+     * Opens a vote on new values in the agent's space, and returns its id. `null` deletes a parameter.
+     *
+     * The values are set together, and only if each parameter still has its version in `ifVersions`, by default the present
+     * one. One that was never set has version 0. With `overwrite`, there are no such defaults, and the values also replace
+     * those of later proposals.
+     * @param {Members} values
+     * @param {{ ifVersions?: Record<string, number>, overwrite?: boolean, title?: string, description?: string, periodS?: number }} [options]
+     * @returns {Promise<string>}
+     */
+    proposeParameters(values: Members, { ifVersions, overwrite, title, description, periodS }?: {
+        ifVersions?: Record<string, number>;
+        overwrite?: boolean;
+        title?: string;
+        description?: string;
+        periodS?: number;
+    }): Promise<string>;
+    /**
+     * @param {string} path
+     * @param {string} [only]
+     * @protected
+     */
+    protected _read(path: string, only?: string): Promise<string>;
     /** @protected */
     protected _founded(): Promise<import("./verifying.js").Founded[]>;
     /** @protected */

@@ -88,3 +88,27 @@ export declare class Inconclusive extends AegisError {
 export declare class OtherDecision extends AegisError {
     get name(): string;
 }
+/** The nodes have an earlier state than was read before, so the cluster was restored or set back. */
+export declare class Behind extends AegisError {
+    get name(): string;
+}
+/** A restore has lost verdicts that were delivered. `lost` names them. Undo what they have caused, and go on from `cursor`. */
+export declare class Restored extends AegisError {
+    incarnation: string;
+    lost: string;
+    cursor: string;
+    get name(): string;
+    /**
+     * @param {string} incarnation
+     * @param {string} lost
+     * @param {string} cursor
+     */
+    constructor(incarnation: string, lost: string, cursor: string);
+}
+/** The next verdict has no document, since that of `proposal` is erased. */
+export declare class Erased extends AegisError {
+    proposal: string;
+    get name(): string;
+    /** @param {string} proposal */
+    constructor(proposal: string);
+}

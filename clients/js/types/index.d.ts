@@ -2,6 +2,8 @@ export type Approvers = import('./client.js').Approvers;
 export type Asked = import('./base.js').Asked;
 export type Proposal = import('./base.js').Proposal;
 export type Receipt = import('./base.js').Receipt;
+export type DeliveredVerdict = import('./feed.js').DeliveredVerdict;
+export type Parameter = import('./parameters.js').Parameter;
 export type PanelDecision = import('./panel.js').PanelDecision;
 export type Question = import('./panel.js').Question;
 export type Reply = import('./panel.js').Reply;
@@ -14,6 +16,8 @@ export type Verdict = import('./verdicts.js').Verdict;
 /** @typedef {import('./base.js').Asked} Asked */
 /** @typedef {import('./base.js').Proposal} Proposal */
 /** @typedef {import('./base.js').Receipt} Receipt */
+/** @typedef {import('./feed.js').DeliveredVerdict} DeliveredVerdict */
+/** @typedef {import('./parameters.js').Parameter} Parameter */
 /** @typedef {import('./panel.js').PanelDecision} PanelDecision */
 /** @typedef {import('./panel.js').Question} Question */
 /** @typedef {import('./panel.js').Reply} Reply */
@@ -24,7 +28,7 @@ export type Verdict = import('./verdicts.js').Verdict;
 /** @typedef {import('./verdicts.js').Verdict} Verdict */
 export { Client } from './client.js';
 export { Drafts, SharedState } from './drafts.js';
-export { AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, OtherDecision, Pending, Refused, Unanswered, Undecided, Unencrypted, Unserved, } from './errors.js';
+export { AegisError, AlreadyUsed, BadKey, Behind, Erased, Inconclusive, Invalid, Mismatch, NotApproved, OtherDecision, Pending, Refused, Restored, Unanswered, Undecided, Unencrypted, Unserved, } from './errors.js';
 export { follow } from './events.js';
 export { requiresApproval } from './guard.js';
 export { askPanel, giveTruth } from './panel.js';

@@ -42,6 +42,13 @@ export declare function verify(proof: string, genesis: string, options?: (Expect
  */
 export declare function verifyVerdict(text: string, genesis: string, founded: Founded[], acceptUncertified: boolean): Promise<Verdict>;
 /**
+ * Checks the form and the document of a verdict file, but not its proof.
+ * @param {string} text
+ * @param {boolean} unproved
+ * @returns {Promise<Verdict>}
+ */
+export declare function readVerdict(text: string, unproved: boolean): Promise<Verdict>;
+/**
  * Returns a function that passes a genuine file on if it meets the expectation. Without `content`, every one does.
  * @param {Expectation} expected
  * @returns {<T extends Decision | Verdict>(found: T) => T}

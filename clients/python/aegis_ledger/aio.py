@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import asyncio
 import functools
+from concurrent.futures import Future
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Coroutine, TypeVar
+from threading import Thread
+from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Coroutine, Iterator, TypeVar
 
 from . import guard
 from .approvals import Approvers, Asked
 from .client import Client
 from .errors import Undecided
+from .parameters import Parameter
 from .verdicts import Expectation, Verdict
 from .verifying import Decision
 
@@ -29,10 +32,39 @@ def _in_thread(method: Callable[P, T]) -> Callable[P, Coroutine[Any, Any, T]]:
     return call
 
 
+async def _listed(items: Iterator[T]) -> AsyncIterator[T]:
+    while (item := await asyncio.to_thread(lambda: next(items, None))) is not None:
+        yield item
+
+
+async def _followed(begin: Callable[[], Iterator[T | None]]) -> AsyncIterator[T]:
+    """Yields the items of an endless iterator, which yields `None` where its reader can give up."""
+    steps = await asyncio.to_thread(begin)
+    while True:
+        if item := await _in_own_thread(lambda: next(steps)):
+            yield item
+
+
+async def _in_own_thread(step: Callable[[], T]) -> T:
+    """A request that waits for news must neither fill the loop's pool of threads nor delay the program's end."""
+    done: Future[T] = Future()
+    done.set_running_or_notify_cancel()
+
+    def run() -> None:
+        try:
+            done.set_result(step())
+        except Exception as error:
+            done.set_exception(error)
+
+    Thread(target=run, daemon=True).start()
+    return await asyncio.wrap_future(done)
+
+
 class AsyncClient:
     """Has the arguments and the methods of `Client`.
 
-    Each request runs in a thread. A wait holds no thread, and uses nothing if its task is cancelled.
+    Each request runs in a thread. A wait holds no thread, and uses nothing if its task is cancelled. `follow`,
+    `verdicts` and `watch_parameter` each hold a thread of their own.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -46,11 +78,26 @@ class AsyncClient:
         self.approve, self.refuse = _in_thread(client.approve), _in_thread(client.refuse)
         self.withdraw, self.ask_signer = _in_thread(client.withdraw), _in_thread(client.ask_signer)
         self.act, self.step, self.send = _in_thread(client.act), _in_thread(client.step), _in_thread(client.send)
+        self.parameter = _in_thread(client.parameter)
+        self.propose_parameters = _in_thread(client.propose_parameters)
 
-    async def each(self, path: str, member: str) -> AsyncIterator[dict[str, Any]]:
-        items = self._client.each(path, member)
-        while (item := await asyncio.to_thread(lambda: next(items, None))) is not None:
-            yield item
+    def each(self, path: str, member: str) -> AsyncIterator[dict[str, Any]]:
+        return _listed(self._client.each(path, member))
+
+    def parameters(self, *, space: str = "") -> AsyncIterator[dict[str, Any]]:
+        return _listed(self._client.parameters(space=space))
+
+    def parameter_history(self, name: str, *, space: str = "") -> AsyncIterator[dict[str, Any]]:
+        return _listed(self._client.parameter_history(name, space=space))
+
+    def follow(self, start: str = "", *, proposal: str = "") -> AsyncIterator[dict[str, Any]]:
+        return _followed(lambda: self._client._events(start, proposal))
+
+    def verdicts(self, cursor: str = "", *, space: str = "", allow_erased: bool = False) -> AsyncIterator[Verdict]:
+        return _followed(lambda: self._client._feed(cursor, space, allow_erased))
+
+    def watch_parameter(self, name: str, *, space: str = "") -> AsyncIterator[Parameter]:
+        return _followed(lambda: self._client._parameter_reader(name, space).versions())
 
     async def wait(self, proposal: str, within_s: float) -> Decision:
         if decision := await guard.poll(lambda: self._client._last_decision(proposal), within_s):

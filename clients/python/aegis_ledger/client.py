@@ -21,12 +21,18 @@ from .approvals import Approvers, Asked, is_own, is_request_for, run_of, seconds
 from .connections import ANSWER_S, Connections
 from .credentials import check_credential_to, sign_pass
 from .errors import (
-    AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved,
+    AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unencrypted,
+    Unserved,
 )  # fmt: skip
+from .events import SILENCE_S, events
+from .feed import feed
 from .foundings import founded_by
 from .guard import F, Guard
+from .parameters import Parameter, ParameterReader, Place, parameter_path
+from .rotation import Rotation
 from .secret import check_joint_key, encrypt_answer
 from .signing import Key, canonical, from_base64url, parse_json, sha256, voting_digest
+from .spaces import TrustedSpace, space_id
 from .verdicts import Expectation, Verdict, verify_verdict
 from .verifying import Decision, agreed, approvers, is_in_tree, verify_round, walk
 from .zones import with_zone_offsets
@@ -51,6 +57,7 @@ IN_DOUBT = (500, 502, 504)
 
 # A short code has the first five groups of a ballot's code.
 SHORT_CODE_CHARS = 24
+TITLE_CHARS_MAX = 200
 
 CATEGORIES = ("standard", "significant", "critical", "emergency")
 SIDES = ("for", "against", "abstain", "approve", "reject")
@@ -132,6 +139,7 @@ class Client:
         self._has_served = False
         self._cluster = sha256(genesis) if genesis else ""
         self._founded = founded_by(foundings, self._trusted()) if foundings else {}
+        self._seen_parameters: dict[tuple[str, str], Place] = {}
 
     # Reading
 
@@ -221,6 +229,55 @@ class Client:
         signatures = [cast["signature"] for cast in own if str(cast["round"]) == statement["round"]]
         is_last = signatures[-1:] == [ballot]
         return is_last and is_in_tree(ballot, self.get(f"{path}/proof"), statement["ballots_root"])
+
+    def follow(self, start: str = "", *, proposal: str = "") -> Iterator[dict[str, Any]]:
+        """Returns all events, without an end. They are the nodes' word. If a connection ends, it continues with
+        the next node and misses no event.
+
+        `start` is the position of the first event, like `17.0`; `0.0` is the beginning, and the default is the
+        next new event. `proposal` limits the events to one proposal.
+        """
+        return filter(None, self._events(start, proposal))
+
+    # Reading what a space has decided. `space` is an id: by default that in the agent's id, or else `default`.
+
+    def verdicts(self, cursor: str = "", *, space: str = "", allow_erased: bool = False) -> Iterator[Verdict]:
+        """Verifies and returns each verdict after `cursor`, in order and without an end. It waits while no node
+        answers. Act only on those that are `carried`, and then save their `cursor`.
+
+        It raises `Restored` if a restore has lost delivered verdicts, and `Erased` at a verdict without a
+        document, unless you `allow_erased`.
+        """
+        return filter(None, self._feed(cursor, space, allow_erased))
+
+    def parameter(self, name: str, *, space: str = "") -> Parameter:
+        """Reads a parameter, and verifies that a vote has set it. It waits for the proof for `timeout_s`.
+
+        The proof does not show that the version is the newest, but this client never goes back to an earlier one.
+        """
+        return next(filter(None, self._parameter_reader(name, space).present(self.timeout_s)))
+
+    def watch_parameter(self, name: str, *, space: str = "") -> Iterator[Parameter]:
+        """Like `parameter`, and then returns later versions without an end. It can skip some. It waits while the
+        parameter was never set, and while no node answers."""
+        return filter(None, self._parameter_reader(name, space).versions())
+
+    def parameters(self, *, space: str = "") -> Iterator[dict[str, Any]]:
+        """Lists the parameters by name. It is one node's word."""
+        return self.each(f"/parameters?space={space_id(self.agent, space)}", "parameters")
+
+    def parameter_history(self, name: str, *, space: str = "") -> Iterator[dict[str, Any]]:
+        """Lists all versions of a parameter, oldest first. It is one node's word."""
+        return self.each(parameter_path(name, space_id(self.agent, space), "/history"), "versions")
+
+    def _events(self, start: str, proposal: str) -> Iterator[dict[str, Any] | None]:
+        return events(self._nodes, self._stream, start, proposal)
+
+    def _feed(self, cursor: str, space: str, allow_erased: bool) -> Iterator[Verdict | None]:
+        return feed(self._rotation(), self._trusted_space(space), cursor, allow_erased)
+
+    def _parameter_reader(self, name: str, space: str) -> ParameterReader:
+        return ParameterReader(self._rotation(), self._trusted_space(space), name, self._seen_parameters)
 
     # Taking part
 
@@ -326,6 +383,36 @@ class Client:
         if isinstance(_setting(document, "time_zone"), str):
             document = with_zone_offsets(document)
         return self._propose_in_tier("/proposals", document, name).id
+
+    def propose_parameters(
+        self, values: Mapping[str, Any], *, if_versions: Mapping[str, int] | None = None, overwrite: bool = False,
+        title: str = "", description: str = "", period_s: int = 0,
+    ) -> str:  # fmt: skip
+        """Opens a vote on new values in the agent's space, and returns its id. `None` deletes a parameter.
+
+        The values are set together, and only if each parameter still has its version in `if_versions`, by default
+        the present one. One that was never set has version 0. With `overwrite`, there are no such defaults, and
+        the values also replace those of later proposals.
+        """
+        given = if_versions or {}
+        unchanged = {} if overwrite else {it: self._reported_version(it) for it in values if it not in given}
+        conditions: dict[str, Any] = {"if_versions": {**unchanged, **given}, "overwrite": overwrite}
+        content = {"parameters": dict(values), **{field: it for field, it in conditions.items() if it}}
+        title = title or f"Change {', '.join(values)}"[:TITLE_CHARS_MAX]
+        document = {
+            "type": "configuration_change", "title": title, "description": description or title,
+            "content": content, "open": True,
+        }  # fmt: skip
+        return self.propose({**document, "voting_period_s": period_s} if period_s else document)
+
+    def _reported_version(self, name: str) -> int:
+        """The ledger checks the condition, so the answer needs no proof."""
+        try:
+            return self.get(parameter_path(name, space_id(self.agent)))["parameter"]["version"]
+        except Refused as refused:
+            if refused.code != "unknown_parameter":
+                raise
+            return 0
 
     def ask_approval(
         self, title: str, action: Mapping[str, Any], of: str | Sequence[str] = (), need: int = 0,
@@ -650,6 +737,13 @@ class Client:
             raise ValueError("to verify decisions, the client needs the genesis document from somebody you trust")
         return self.genesis
 
+    def _genesis_for_verdicts(self) -> str:
+        return self._read("/genesis") if not self.genesis and self._believes_nodes() else self._trusted()
+
+    def _trusted_space(self, space: str) -> TrustedSpace:
+        expected = space_id(self.agent, space)
+        return TrustedSpace(expected, self._genesis_for_verdicts(), self._founded, self.accept_uncertified)
+
     def _has_committee(self) -> bool:
         """If the genesis document names a committee, no node can deny it."""
         return self._knows_committee() or bool(self.get("/status").get("committee"))
@@ -696,7 +790,7 @@ class Client:
 
     def _verdict(self, proposal: str, expected: Expectation, wait_s: int) -> Verdict | None:
         """Returns the verdict, if there is one yet."""
-        genesis = self._read("/genesis") if not self.genesis and self._believes_nodes() else self._trusted()
+        genesis = self._genesis_for_verdicts()
         try:
             text = self._read(_path(proposal, f"verdict?wait={wait_s}s"))
         except Refused as refused:
@@ -764,29 +858,73 @@ class Client:
     def _read(self, path: str) -> str:
         return self._ask(Request("GET", path))
 
+    def _rotation(self) -> Rotation:
+        def read_at(node: str, path: str) -> str:
+            return self._ask(Request("GET", path), only=node)
+
+        return Rotation(self._nodes, read_at, self._news_s(math.inf))
+
     def _authorize(self, credential: str) -> None:
         for node in self._nodes:
             check_credential_to(node, self._plain_http)
         self._headers = {"Authorization": credential}
 
-    def _ask(self, request: Request, takers: int = 1) -> str:
-        """Sends a request, and once more with a new read pass if the node has asked for a credential."""
-        try:
-            return self._ask_in_turn(request, takers)
-        except Refused as refused:
-            needs_pass = refused.status == 401 and self._signs_passes and request.path != "/genesis"
-            if not (needs_pass and self.agent and self.key):
-                raise
-        self._authorize(f"Bearer {sign_pass(self.key, 'aegis-read+jws', self._id(), self.agent)}")
-        return self._ask_in_turn(request, takers)
+    def _renews_pass(self, refused: Refused) -> bool:
+        """Signs a new read pass if the node has asked for a credential, and returns whether it has done so."""
+        return refused.status == 401 and self._sign_pass()
 
-    def _ask_in_turn(self, request: Request, takers: int) -> str:
-        """Asks one node after the other until `takers` of them have served, and returns the last answer."""
+    def _read_as_member(self) -> None:
+        """A public cluster asks for no credential, and hides a private space from readers without one."""
+        if not self._headers and space_id(self.agent) != "default":
+            with suppress(Unencrypted):
+                self._sign_pass()
+
+    def _sign_pass(self) -> bool:
+        if not (self._signs_passes and self.agent and self.key):
+            return False
+        self._authorize(f"Bearer {sign_pass(self.key, 'aegis-read+jws', self._id(), self.agent)}")
+        return True
+
+    def _ask(self, request: Request, takers: int = 1, only: str = "") -> str:
+        """Sends a request, and once more with a new read pass if the node has asked for a credential."""
+        if request.path == "/genesis":
+            return self._ask_in_turn(request, takers, only)
+        self._read_as_member()
+        try:
+            return self._ask_in_turn(request, takers, only)
+        except Refused as refused:
+            if not self._renews_pass(refused):
+                raise
+        return self._ask_in_turn(request, takers, only)
+
+    def _stream(self, node: str, path: str, headers: Mapping[str, str]) -> Iterator[bytes]:
+        """Like `_ask`, for the lines of an answer without an end."""
+        self._read_as_member()
+        try:
+            yield from self._lines(node, path, headers)
+        except Refused as refused:
+            if not self._renews_pass(refused):
+                raise
+            yield from self._lines(node, path, headers)
+
+    def _lines(self, node: str, path: str, headers: Mapping[str, str]) -> Iterator[bytes]:
+        with self._connections.to(node, SILENCE_S) as connection:
+            connection.sock.settimeout(SILENCE_S)
+            connection.request("GET", urlsplit(node).path + BASE + path, headers={**self._headers, **headers})
+            with connection.getresponse() as answer:
+                if answer.status >= 300:
+                    raise Refused(_problem(answer.status, answer.read().decode(errors="replace")))
+                yield from answer
+            connection.close()
+
+    def _ask_in_turn(self, request: Request, takers: int, only: str) -> str:
+        """Asks one node after the other until `takers` of them have served, and returns the last answer. With
+        `only`, it asks that node once."""
         takers = min(takers, len(self._nodes))
         end, is_in_doubt = time.monotonic() + self.timeout_s, False
         while True:
             tried, pause_s, taken = {}, PAUSE_S, 0
-            for place, node in enumerate(self._nodes):
+            for place, node in enumerate([only] if only else self._nodes):
                 # The remaining time is divided among this node and those that may have to be asked after it.
                 share_s = (end - time.monotonic()) / (len(self._nodes) - place) if self.timeout_s else ANSWER_S
                 status, text, pause_s = self._exchange(node, request, max(share_s, ANSWER_MIN_S))
@@ -806,7 +944,7 @@ class Client:
                 is_in_doubt |= problem.get("may_take_effect", guess)
                 tried[node] = problem["detail"] + (f" [{problem['code']}]" if "code" in problem else "")
             # If no node has ever answered, the addresses are probably wrong.
-            if not (self._has_served or is_in_doubt) or time.monotonic() + pause_s > end:
+            if only or not (self._has_served or is_in_doubt) or time.monotonic() + pause_s > end:
                 break
             time.sleep(pause_s)
         if is_in_doubt and request.method != "GET":

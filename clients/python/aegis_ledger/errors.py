@@ -107,3 +107,27 @@ class Inconclusive(AegisError):
 
 class OtherDecision(AegisError):
     """A proof is genuine, but it is not the verdict with the expected yes."""
+
+
+class Behind(AegisError):
+    """The nodes have an earlier state than was read before, so the cluster was restored or set back."""
+
+
+class Restored(AegisError):
+    """A restore has lost verdicts that were delivered. `lost` names them. Undo what they have caused, and go on
+    from `cursor`."""
+
+    def __init__(self, incarnation: int, lost: str, cursor: str) -> None:
+        self.incarnation, self.lost, self.cursor = incarnation, lost, cursor
+        super().__init__(
+            f"the cluster was restored as incarnation {incarnation}, and has lost the verdicts {lost}; undo what "
+            f"they have caused, and go on from the cursor {cursor}"
+        )
+
+
+class Erased(AegisError):
+    """The next verdict has no document, since that of `proposal` is erased."""
+
+    def __init__(self, proposal: str) -> None:
+        self.proposal = proposal
+        super().__init__(f"the document of {proposal} is erased; allow_erased=True delivers its verdict anyway")

@@ -40,12 +40,16 @@ GROUPS = {
 
 class Verdict(NamedTuple):
     """A genuine verdict. `text` is the file, and `statement` has the verdict's fields. There is no `document` if
-    it is erased. If `unproved` is true, no committee has signed, and anybody can have written the file."""
+    it is erased. If `unproved` is true, no committee has signed, and anybody can have written the file.
+
+    A verdict from the feed has the `cursor` to save once it is handled. Its `text` may lack the proof.
+    """
 
     text: str
     statement: dict[str, Any]
     document: dict[str, Any] | None
     unproved: bool
+    cursor: str = ""
 
     @property
     def id(self) -> str:
@@ -162,15 +166,10 @@ def verify_verdict(text: str, genesis: str, founded: Mapping[int, Committee], ac
     """Checks that a verdict file is genuine."""
     try:
         file = _read(text)
-        if file["version"] != "1" and _fits(file["version"], NUMBER):
-            raise Inconclusive(f"the file has version {file['version']}, but this client knows only version 1")
-        said = parse_json(file["verdict"])
-        if not _fits(file, FILE) or not _fits(said, VERDICT) or canonical(said) != file["verdict"]:
-            raise Invalid("the file or its verdict does not have the fields and the form of version 1")
+        verdict = read_verdict(text, "proof" not in file)
+        said = verdict.statement
         if said["cluster"] != (cluster := sha256(genesis)):
             raise Inconclusive(f"it belongs to cluster {said['cluster']}, but the genesis document to {cluster}")
-        if "document" in file and sha256(file["document"]) != said["proposal_digest"]:
-            raise Invalid("the document is not the one that the verdict names")
         if ("closing" in said) != ("proof" in file):
             raise Invalid("the file must have a proof if the verdict names a closing, and otherwise none")
         if "proof" in file:
@@ -179,9 +178,22 @@ def verify_verdict(text: str, genesis: str, founded: Mapping[int, Committee], ac
             raise Invalid("no committee has signed the verdict")
         elif not accept_uncertified:
             raise Inconclusive("no committee has signed the verdict; accept_uncertified=True accepts that")
-        return Verdict(text, said, _read(file["document"]) if "document" in file else None, "proof" not in file)
+        return verdict
     except MALFORMED as error:
         raise Invalid(f"this is no valid verdict file or genesis document: {error!r}") from None
+
+
+def read_verdict(text: str, unproved: bool) -> Verdict:
+    """Checks the form and the document of a verdict file, but not its proof."""
+    file = _read(text)
+    if file["version"] != "1" and _fits(file["version"], NUMBER):
+        raise Inconclusive(f"the file has version {file['version']}, but this client knows only version 1")
+    said = parse_json(file["verdict"])
+    if not _fits(file, FILE) or not _fits(said, VERDICT) or canonical(said) != file["verdict"]:
+        raise Invalid("the file or its verdict does not have the fields and the form of version 1")
+    if "document" in file and sha256(file["document"]) != said["proposal_digest"]:
+        raise Invalid("the document is not the one that the verdict names")
+    return Verdict(text, said, _read(file["document"]) if "document" in file else None, unproved)
 
 
 def _check_proof(

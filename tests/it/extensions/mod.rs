@@ -29,6 +29,7 @@ mod safe;
 pub mod seal;
 mod secret;
 mod secret_voters;
+mod services;
 mod standing;
 mod threshold_signatures;
 pub mod tools;

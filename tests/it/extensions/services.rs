@@ -1,0 +1,14 @@
+//! The clients read parameters and verdicts from `aegis dev`, and from nodes that lie.
+
+use crate::support::script;
+
+#[test]
+fn the_python_client_reads_what_was_decided() {
+    // Only the system's own Python finds the packages of the distribution.
+    script::run("tests/clients/services.sh", &["/usr/bin/python3", "services.py"]);
+}
+
+#[test]
+fn the_javascript_client_reads_what_was_decided() {
+    script::run("tests/clients/services.sh", &["node", "services.mjs"]);
+}
