@@ -18,6 +18,7 @@ mod outputs;
 mod outside;
 mod own_keys;
 mod partitions;
+mod programs;
 mod proxy;
 mod recovery;
 mod remedies;
