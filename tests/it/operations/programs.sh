@@ -11,7 +11,7 @@ export EXAMPLES=$project/examples PYTHONPATH=$project/clients/python PYTHONDONTW
 python3() { /usr/bin/python3 "$@"; }
 # A service can have several processes, so each gets a process group.
 set -m
-trap 'for job in $(jobs -pr); do kill -- "-$job"; done; wait' EXIT
+trap 'jobs -pr | xargs -rI {} kill -- -{}; wait' EXIT
 
 for service in "$EXAMPLES"/rollout_*; do
     [[ $(<"$page") == *"$(<"$service")"* ]] || fail "the page differs from $service"
