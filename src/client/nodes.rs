@@ -270,19 +270,29 @@ impl Client {
         Ok(credential)
     }
 
-    /// Sends a request, and once more with a new read pass if the node has asked for a credential.
+    /// Sends a request, and once more with a new read pass if the node has asked for a credential. A member of a space sends
+    /// its pass unasked, since a public cluster hides private spaces instead of asking.
     async fn authenticated<T, F>(&self, ask: impl Fn(Option<HeaderValue>) -> F) -> Result<T, ClientError>
     where
         F: Future<Output = Result<T, ClientError>>,
     {
-        match (ask(self.credential()?).await, self.reader.as_ref().filter(|_| self.authorization.is_none())) {
+        let reader = self.reader.as_ref().filter(|_| self.authorization.is_none());
+        let may_send = || self.endpoints.iter().all(|it| check_credential_to(&it.url).is_ok());
+        if let Some(reader) = reader.filter(|it| it.is_of_space() && it.authorization().is_none() && may_send()) {
+            self.sign_pass(reader).await?;
+        }
+        match (ask(self.credential()?).await, reader) {
             (Err(ClientError::Refused(problem)), Some(reader)) if problem.status == StatusCode::UNAUTHORIZED => {
-                let genesis = NodeRequest::get(format!("{BASE}{}", GENESIS.target().as_str()));
-                reader.sign_pass(Digest::of(self.ask_until_served(&genesis, None, &mut false).await?.body))?;
+                self.sign_pass(reader).await?;
                 ask(self.credential()?).await
             }
             (answer, _) => answer,
         }
+    }
+
+    async fn sign_pass(&self, reader: &Reader) -> Result<(), ClientError> {
+        let genesis = NodeRequest::get(format!("{BASE}{}", GENESIS.target().as_str()));
+        reader.sign_pass(Digest::of(self.ask_until_served(&genesis, None, &mut false).await?.body))
     }
 
     /// The total time that one request may take.

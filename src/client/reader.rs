@@ -26,6 +26,10 @@ pub(crate) struct Reader {
 }
 
 impl Reader {
+    pub(crate) fn is_of_space(&self) -> bool {
+        self.agent.space().is_some()
+    }
+
     pub(crate) fn new(agent: AgentId, key: ReaderKey) -> Self {
         Self { agent, key, authorization: Mutex::default() }
     }

@@ -2,6 +2,7 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_client::Client;
+use aegis_explain::DocumentEffect;
 use aegis_explain::ignored_delegations;
 use aegis_explain::missing_shares;
 use aegis_explain::rules_of;
@@ -37,10 +38,13 @@ impl StepArgs {
     }
 }
 
-/// Says how a vote is decided. The command does not depend on that, so it goes on if the proposal cannot be read.
+/// Says how a vote is decided, and which values it replaces. The command does not depend on that, so it goes on if the proposal cannot be read.
 pub(crate) async fn tell_rules(console: &mut Console, client: &Client, proposal: &str) -> Option<Proposal> {
     let proposal = client.proposal(proposal).await.ok()?.value;
     if proposal.status == Status::Voting {
+        if let Some(change) = DocumentEffect::remark_of(&proposal).filter(|_| !proposal.state.replaces.is_empty()) {
+            console.note(change.sentence());
+        }
         console.note(plain(&Text::paragraph(rules_of(&proposal)).to_string()));
     }
     Some(proposal)

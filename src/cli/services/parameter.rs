@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use aegis_answers::parameters::{self, Parameter};
 use aegis_client::{ChangeCondition, DecidedParameter, ParameterProposal, ParameterWatch};
-use aegis_explain::DocumentEffect;
 use aegis_explain::time::{local, parse_seconds};
 use aegis_ledger::Name;
 use clap::{Args, Subcommand};
@@ -169,10 +168,8 @@ async fn propose(context: &mut Context<'_>, mut args: ProposeParameterArgs) -> R
     if args.quiet {
         return context.console.show_answer(&receipt.raw, id);
     }
-    let proposal = steps::tell_rules(&mut context.console, &client, &id).await;
-    let effect = proposal.and_then(|proposal| DocumentEffect::remark_of(&proposal));
-    let effect = effect.map(|effect| format!(": {effect}")).unwrap_or_default();
-    context.console.show_answer(&receipt.raw, format_args!("{id} is open{effect}"))
+    steps::tell_opening(&mut context.console, &client, &id).await;
+    context.console.show_answer(&receipt.raw, format_args!("{id} {}", plain(&receipt.status.to_string())))
 }
 
 impl ProposeParameterArgs {

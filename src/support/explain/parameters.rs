@@ -25,5 +25,5 @@ pub(crate) fn describe_change(change: &ParameterChange, replaces: &BTreeMap<Name
         t!("parameter-if-version", name = Text::verbatim(name), version = Text::number(version))
     });
     let overwrite = change.overwrite.then(|| t!("parameter-overwrites"));
-    Text::joined(values.chain(conditions).chain(overwrite), ",")
+    Text::series(values.chain(conditions).chain(overwrite))
 }

@@ -104,7 +104,7 @@ fn errors_keep_their_names_in_a_minified_bundle() {
             console.log(Class.prototype.name === ({ Pending: 'Undecided', AlreadyUsed: 'NotApproved' }[name] ?? name));
         }";
     let output = run(Command::new("node").args(["--input-type", "module", "--eval", program]));
-    assert_eq!(output, "true\n".repeat(13));
+    assert_eq!(output, "true\n".repeat(17));
 }
 
 #[test]

@@ -53,8 +53,8 @@ pub(super) async fn describe(client: &Client, names: &[&str], file: &Path) -> Re
         ),
     });
     lines.push(format!(
-        "No earlier committee confirms the new one. So only `aegis` and the Rust verifier can check its certificates, and need\n\
-         --accept-founding {}. The pages and the Python and JavaScript clients cannot check them.",
+        "No earlier committee confirms the new one. So `aegis` and the clients can check its certificates only with the file:\n\
+         --accept-founding {}. The pages cannot check them.",
         file.display()
     ));
     Ok(lines.join("\n"))
