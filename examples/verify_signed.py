@@ -121,8 +121,8 @@ def signed(jws: str, typ: str, jwk: dict[str, str], form: Any) -> Any:
 
 def founding(data: bytes, cluster: str, genesis: dict[str, Any]) -> tuple[int, Committee]:
     """Verifies the file of a founding, and returns the epoch that it begins and its committee."""
-    file = shaped(read_json(data), {"version": Written, "statements": [str]}, "the founding")
-    require(number(file["version"]) == 1, "the founding has another version")
+    file = shaped(read_json(data), {"version": int, "statements": [str]}, "the founding")
+    require(file["version"] == 1, "the founding has another version")
     keys = shaped(genesis.get("administrators"), [SIGNED_JWK], "administrators")
     administrators, said = {key_of(jwk).kid: jwk for jwk in keys}, {}
     for jws in file["statements"]:

@@ -75,7 +75,7 @@ export class Cursor {
     if (kept.number === this.number) {
       return;
     }
-    if (this.history.some((span) => span.incarnation >= incarnation)) {
+    if (this.history.some((span) => span.incarnation === incarnation)) {
       throw new Behind('the nodes lack verdicts that were delivered, although they know of no restore');
     }
     throw new Restored(`${incarnation}`, this.#idsAfter(kept.number).join(' and '), `${kept}`);

@@ -16,6 +16,7 @@ pub const HISTORY: ApiPath<ParameterHistory> = ApiPath::new("/parameters/{name}/
 
 /// A version of a parameter.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Setting_String)]
 pub struct Parameter {
     #[schema(value_type = String)]
     pub name: Name,
@@ -23,6 +24,8 @@ pub struct Parameter {
     #[schema(value_type = serde_json::Value)]
     pub value: Box<RawValue>,
     /// From 1, without gaps.
+    #[serde(default)]
+    #[schema(required = true)]
     pub version: u64,
     /// The time from which this applies.
     #[schema(value_type = String, format = DateTime)]

@@ -21,7 +21,7 @@ mod rate_limit;
 mod rates;
 mod read_pass;
 pub(crate) mod reasons;
-mod recent;
+pub(crate) mod recent;
 mod repetitions;
 pub(crate) mod result_cache;
 mod tokens;
@@ -92,6 +92,9 @@ pub(crate) fn to_result(answer: Answer) -> Result<(LogIndex, Receipt), Problem> 
     }
 }
 
+/// An answer has up to 20 KiB.
+const PROVED_PARAMETERS: usize = 1_024;
+
 /// Carries out the operations for all interfaces.
 pub(crate) struct Service {
     pub(crate) backend: Arc<dyn Backend>,
@@ -105,6 +108,8 @@ pub(crate) struct Service {
     ballot_groups: Arc<BallotGroups>,
     pub(crate) result_cache: result_cache::ResultCache,
     pub(crate) vote_cache: VoteCache,
+    /// The answers for versions of parameters that have their proofs, by the digest of the space, the name and the version.
+    pub(crate) proved_parameters: recent::Recent<Digest, bytes::Bytes>,
     pub(crate) activity: activity::ActivityCounts,
     pub(crate) advice_cache: Arc<aegis_advice::AdviceCache>,
     pub(crate) ballot_trees: BallotTrees,
@@ -151,6 +156,7 @@ impl Service {
             draft_reads: FairQueue::new(DRAFT_READS.0, DRAFT_READS.1),
             result_cache: result_cache::ResultCache::default(),
             vote_cache: VoteCache::default(),
+            proved_parameters: recent::Recent::with_generation(PROVED_PARAMETERS),
             advice_cache: Arc::default(),
             ballot_trees: BallotTrees::default(),
             token_settings: TokenSettings::new(settings),

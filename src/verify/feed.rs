@@ -97,7 +97,7 @@ impl VerdictCursor {
         if kept == *self {
             return Ok(());
         }
-        if self.history.iter().any(|span| span.incarnation >= page.incarnation) {
+        if self.history.iter().any(|span| span.incarnation == page.incarnation) {
             return Err(PageFault::Behind);
         }
         let (space, mut before, mut lost) = (self.space_name(), kept.number(), Vec::new());

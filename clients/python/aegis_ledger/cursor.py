@@ -51,7 +51,7 @@ class Cursor(NamedTuple):
         kept = self._shared_with(history)
         if kept == self:
             return
-        if any(span.incarnation >= incarnation for span in self.history):
+        if any(span.incarnation == incarnation for span in self.history):
             raise Behind("the nodes lack verdicts that were delivered, although they know of no restore")
         raise Restored(incarnation, " and ".join(self._ids_after(kept.number)), str(kept))
 

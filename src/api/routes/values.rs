@@ -2,7 +2,9 @@
 
 use aegis_answers::parameters::{self, Parameter, ParameterAnswer, ParameterHistory, ParameterList};
 use aegis_answers::{ProblemDocument, schema};
-use aegis_ledger::{Name, ParameterRecord, ProblemCode, ReportWeights, SpaceId, query};
+use aegis_crypto::Digest;
+use aegis_ledger::{Archive, Name, ParameterRecord, ProblemCode, ReportWeights, SpaceId, key, query};
+use bytes::Bytes;
 
 use super::long_poll::LongPoll;
 use crate::backend::{Consistency, LedgerView};
@@ -75,10 +77,9 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let mut change = &mut values;
         if is_news || long_poll.is_over() {
             let record = record.ok_or_else(|| unknown(name.as_str()).at(index))?;
-            let evidence = query::parameter_evidence(archive, call.backend().genesis(), &record)?;
-            let answer = ParameterAnswer::new(record, query::core(archive)?.incarnation, evidence);
-            if !answer.unproved || long_poll.is_over() {
-                return Ok(Reply::json(&answer).at(index));
+            let (answer, is_unproved) = answer_for(call, archive, space.as_ref(), record)?;
+            if !is_unproved || long_poll.is_over() {
+                return Ok(Reply::bytes("application/json", answer).at(index));
             }
             change = &mut verdicts;
         }
@@ -86,6 +87,28 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         long_poll.wait_for(change).await;
         consistency = Consistency::Stale;
     }
+}
+
+/// Returns the answer, and whether it still awaits its proof. One that has its proof never changes.
+fn answer_for(
+    call: &Call,
+    archive: &dyn Archive,
+    space: Option<&SpaceId>,
+    record: ParameterRecord,
+) -> Result<(Bytes, bool), Problem> {
+    let incarnation = query::core(archive)?.incarnation;
+    let (cache, key) = (&call.service().proved_parameters, key::parameter_version(space, &record.name, record.version));
+    let key = Digest::of([key, key::number(incarnation), key::number(record.since.0)].concat());
+    if let Some(body) = cache.get(&key) {
+        return Ok((body, false));
+    }
+    let evidence = query::parameter_evidence(archive, call.backend().genesis(), &record)?;
+    let answer = ParameterAnswer::new(record, incarnation, evidence);
+    let body = Bytes::from(serde_json::to_vec(&answer).expect("answers have only text keys"));
+    if answer.proof.is_some() {
+        cache.insert(key, body.clone());
+    }
+    Ok((body, answer.unproved))
 }
 
 /// List the versions of a parameter

@@ -5,25 +5,32 @@ use std::hash::Hash;
 
 use aegis_locks::RwLock;
 
-/// The maximum number of entries in each of the two generations.
+/// The usual number of entries in each of the two generations.
 const GENERATION_MAX: usize = 16 * 1024;
 
 /// When the younger generation is full, the older one is deleted.
-pub(super) struct Recent<K, V>(RwLock<Generations<K, V>>);
+pub(crate) struct Recent<K, V>(RwLock<Generations<K, V>>);
 
 struct Generations<K, V> {
     younger: HashMap<K, V>,
     older: HashMap<K, V>,
+    len_max: usize,
 }
 
 impl<K, V> Default for Recent<K, V> {
     fn default() -> Self {
-        Self(RwLock::new(Generations { younger: HashMap::new(), older: HashMap::new() }))
+        Self::with_generation(GENERATION_MAX)
+    }
+}
+
+impl<K, V> Recent<K, V> {
+    pub(crate) fn with_generation(len_max: usize) -> Self {
+        Self(RwLock::new(Generations { younger: HashMap::new(), older: HashMap::new(), len_max }))
     }
 }
 
 impl<K: Copy + Eq + Hash, V: Clone> Recent<K, V> {
-    pub(super) fn get(&self, key: &K) -> Option<V> {
+    pub(crate) fn get(&self, key: &K) -> Option<V> {
         let older = {
             let generations = self.0.read();
             if let Some(value) = generations.younger.get(key) {
@@ -35,9 +42,9 @@ impl<K: Copy + Eq + Hash, V: Clone> Recent<K, V> {
         Some(older)
     }
 
-    pub(super) fn insert(&self, key: K, value: V) {
+    pub(crate) fn insert(&self, key: K, value: V) {
         let mut generations = self.0.write();
-        if generations.younger.len() >= GENERATION_MAX {
+        if generations.younger.len() >= generations.len_max {
             generations.older = std::mem::take(&mut generations.younger);
         }
         generations.younger.insert(key, value);

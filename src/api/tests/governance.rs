@@ -10,7 +10,10 @@ async fn the_default_policies_are_listed_with_all_rules() {
     let world = ApiWorld::with_agents(1).await;
     let all = world.read("/policies").await["policies"].clone();
     let names: Vec<_> = all.as_array().unwrap().iter().map(|policy| &policy["name"]).collect();
-    assert_eq!(names, ["critical", "emergency", "safety", "safety-critical", "significant", "standard"]);
+    let (for_services, others): (Vec<_>, Vec<_>) =
+        names.into_iter().partition(|it| it.as_str().unwrap().starts_with("services-"));
+    assert_eq!(others, ["critical", "emergency", "safety", "safety-critical", "significant", "standard"]);
+    assert_eq!(for_services.len(), 4);
     let standard = world.read("/policies/standard").await;
     assert_eq!(standard["categories"], json!(["standard"]));
     assert_eq!(standard["threshold"], json!(0.5));

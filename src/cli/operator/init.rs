@@ -58,12 +58,14 @@ pub(crate) struct InitArgs {
     /// Let strangers read everything outside of private spaces, such as who voted how
     #[arg(long, conflicts_with_all = ["existing", "renew", "renew_authority"])]
     public: bool,
-    /// The rules for votes: `people`, the default, get a week, with appeals and a delay; `services` get five minutes, and the result at once
+    /// Who votes, by default people
+    ///
+    /// People get a week, with appeals and a delay. Services get five minutes, and the result at once.
     #[arg(long, value_parser = rule_set(), conflicts_with_all = ["existing", "renew", "renew_authority"])]
     rules: Option<RuleSet>,
     /// The agents who vote on changes of the cluster, like ann,ben,cyd, once all of them are registered; by default all
     /// members of `default`
-    #[arg(long, value_name = "IDS", value_delimiter = ',', conflicts_with_all = ["existing", "renew", "renew_authority"])]
+    #[arg(long, value_name = "IDS", value_delimiter = ',', hide_short_help = true, conflicts_with_all = ["existing", "renew", "renew_authority"])]
     deciders: Vec<AgentId>,
     /// The public key of a seat (a JWK), in the order of the nodes; repeat the option for each
     ///
@@ -77,7 +79,7 @@ pub(crate) struct InitArgs {
     witnesses: Option<u64>,
     /// The number of administrators, each with a key of its own; if the committee is lost, more than half of them must
     /// sign to appoint a new one
-    #[arg(long, value_name = "N", default_value_t = 1,
+    #[arg(long, value_name = "N", default_value_t = 1, hide_short_help = true,
           value_parser = clap::value_parser!(u64).range(1..=31))]
     administrators: u64,
     /// The nodes' host name or IP address, by default 127.0.0.1; if they differ, repeat the option for each node

@@ -341,7 +341,8 @@ mod tests {
                 "what_needs_me",
                 "propose",
                 "look_up",
-                "browse"
+                "browse",
+                "parameter"
             ]
         );
         let size = serde_json::to_vec(&DECIDING.tools()).unwrap().len();

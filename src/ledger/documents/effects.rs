@@ -354,16 +354,17 @@ impl Ledger {
             // The next epoch has already begun with the closing's certificate.
             Effect::Committee(_) => None,
             Effect::ParameterChange(change) => {
-                Some(Effect::ParameterChange(self.set_parameters(tx, proposal, change)?))
+                Some(Effect::ParameterChange(self.set_parameters(tx, proposal, &change)?))
             }
             Effect::Parameters(parameters) if self.core.level.has_versions() => {
                 let change = ParameterChange::of_scalars(&parameters);
-                Some(Effect::ParameterChange(self.set_parameters(tx, proposal, change)?))
+                Some(Effect::ParameterChange(self.set_parameters(tx, proposal, &change)?))
             }
             Effect::Parameters(parameters) => {
-                self.follow_own_parameters(tx, &ParameterChange::of_scalars(&parameters));
+                let change = ParameterChange::of_scalars(&parameters);
                 let mut before = Vec::with_capacity(parameters.len());
                 for (name, value) in parameters {
+                    self.follow_own_parameter(tx, &change, &name);
                     let was = set(tx, proposal, &name, value)?;
                     before.push((name, was));
                 }

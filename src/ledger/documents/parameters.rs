@@ -70,7 +70,6 @@ impl Ledger {
         tx: &Transaction<'_>,
         document: &Document,
         effect: &Effect,
-        is_for_meeting: bool,
     ) -> Result<(), CommandError> {
         let space = document.space.as_ref();
         let change = if let Effect::Rollback(of) = *effect {
@@ -85,9 +84,6 @@ impl Ledger {
         let Some(change) = change else {
             return Ok(());
         };
-        if is_for_meeting || document.electorate.is_some() || !document.options.is_empty() {
-            return Err(Refusal::violation("parameters", ParameterFault::NotByAll.into()).into());
-        }
         if let Some((name, expected, found)) = failed_condition(tx, space, &change)? {
             let found = found.map_or(0, |found| found.version);
             let fault = ParameterFault::OtherVersion { name, expected, found };
@@ -109,17 +105,17 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         proposal: ProposalNo,
-        change: ParameterChange,
+        change: &ParameterChange,
     ) -> Result<ParameterChange, ArchiveError> {
         let space = tx.space_of(proposal)?;
         let space = space.as_ref();
-        if space.is_none() {
-            self.follow_own_parameters(tx, &change);
-        }
         let mut changes = tx.read::<ChangesRecord>(proposal)?.unwrap_or_default();
         let mut count = tx.read::<ParameterCount>(space)?.unwrap_or_default();
         let mut undo = ParameterChange::default();
-        for (name, value) in change.values {
+        for (name, value) in change.values.iter().cloned() {
+            if space.is_none() {
+                self.follow_own_parameter(tx, change, &name);
+            }
             let before = tx.read::<ParameterRecord>((space, &name))?;
             count.replace(before.as_ref(), value.as_deref());
             let version = before.as_ref().map_or(1, |before| before.version.saturating_add(1));
@@ -133,19 +129,19 @@ impl Ledger {
         Ok(undo)
     }
 
-    /// Acts on the parameters of `default` that Aegis reads itself.
-    pub(crate) fn follow_own_parameters(&mut self, tx: &mut Transaction<'_>, change: &ParameterChange) {
-        let is_true = |value: &Option<String>| value.as_deref().map(|value| value == "true");
-        let keeps = |(name, value): &(Name, _)| name.as_str() == KEEP_OLD_KEY_PARAMETER && is_true(value) == Some(true);
-        let keeps_old_key = self.core.level.tells_key_changes_apart() && change.values.iter().any(keeps);
-        for (name, value) in &change.values {
-            match name.as_str() {
-                SECRET_BALLOTS_PARAMETER => self.key_stock.parameter = is_true(value),
-                SIGNERS_PARAMETER => self.signers.parameter = is_true(value),
-                SIGNING_KEY_PARAMETER if keeps_old_key => self.retire_signing_key(tx),
-                SIGNING_KEY_PARAMETER => self.discard_signing_key(tx),
-                _ => {}
-            }
+    /// Acts on a parameter of `default`, if Aegis reads it itself.
+    pub(crate) fn follow_own_parameter(&mut self, tx: &mut Transaction<'_>, change: &ParameterChange, name: &Name) {
+        let flag = |own: &str| {
+            let (_, value) = change.values.iter().find(|(name, _)| name.as_str() == own)?;
+            value.as_deref().map(|value| value == "true")
+        };
+        let keeps_old_key = self.core.level.tells_key_changes_apart() && flag(KEEP_OLD_KEY_PARAMETER) == Some(true);
+        match name.as_str() {
+            SECRET_BALLOTS_PARAMETER => self.key_stock.parameter = flag(SECRET_BALLOTS_PARAMETER),
+            SIGNERS_PARAMETER => self.signers.parameter = flag(SIGNERS_PARAMETER),
+            SIGNING_KEY_PARAMETER if keeps_old_key => self.retire_signing_key(tx),
+            SIGNING_KEY_PARAMETER => self.discard_signing_key(tx),
+            _ => {}
         }
     }
 }

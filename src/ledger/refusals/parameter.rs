@@ -12,8 +12,6 @@ pub enum ParameterFault {
     TooLong { len: usize, max: usize },
     #[error("a space can have at most {max} parameters; delete some first")]
     TooMany { max: u64 },
-    #[error("only a vote of all members sets parameters, so it can have no electorate, no options and no meeting")]
-    NotByAll,
     #[error("{name} is at version {found}, not at {expected}; read it again")]
     OtherVersion { name: Name, expected: u64, found: u64 },
     #[error("a rollback of {of} would undo the later decision {later}; propose the state that you want instead")]

@@ -89,7 +89,7 @@ fn a_follower_learns_which_of_its_verdicts_a_restore_has_lost() {
     cursor = *lost.kept;
     assert_eq!(take(&first, &mut cursor, page(&first, 2, 1)).unwrap(), ["7/default/3"]);
 
-    let Err(PageFault::Restored(lost)) = follow(&restored_as(&world, 9), &mut cursor) else {
+    let Err(PageFault::Restored(lost)) = follow(&restored_as(&world, 5), &mut cursor) else {
         panic!("it is not noticed")
     };
     assert_eq!((lost.lost.as_str(), lost.kept.number()), ("7/default/3", 2));

@@ -124,6 +124,7 @@ fn proposals_without_conditions_take_effect_in_their_order_and_a_condition_can_n
     for no in [first, second, guarded] {
         decide(&mut world, no, "ffff");
     }
+    world.final_file(guarded);
     assert_eq!((checkout(&world), find(&world, None, "other")), (at("2", 2), None));
     assert_eq!(world.verdict(guarded).unwrap().conflict, Some(second));
     let stale = change(&json!({"parameters": {"checkout": 3}, "if_versions": {"checkout": 1}}));
@@ -177,16 +178,18 @@ fn a_late_proposal_and_a_late_rollback_change_nothing() {
         let late =
             [earlier, rollback(first)].map(|it| world.propose_with(with(it, "voting_period_s", 9 * DAY_S)).unwrap());
         let newest = world.propose_with(later).unwrap();
-        for no in [newest].into_iter().chain(late) {
+        decide(&mut world, newest, "ffff");
+        world.wait_s(1);
+        for no in late {
             world.sides(no, "ffff");
-            world.certify_waiting();
-            world.wait_s(1);
         }
-        (0..3).for_each(|_| (world.wait_s(5 * DAY_S), world.certify_waiting()).0);
-        let executed = |no| world.view(no).record.executed_at.unwrap();
-        for no in late.into_iter().filter(|no| executed(*no) > executed(newest)) {
+        for no in late {
+            if world.status(no) == Status::Voting {
+                world.end_round(no);
+            }
+            world.final_file(no);
             let verdict = world.verdict(no).unwrap();
-            assert_eq!((verdict.answer, verdict.conflict), (VerdictAnswer::No, Some(newest)));
+            assert_eq!((verdict.answer, verdict.conflict), (VerdictAnswer::No, Some(newest)), "{no}");
         }
     }
 }
@@ -260,9 +263,10 @@ fn only_all_members_set_values_and_only_within_the_limits() {
     let before = world.rows_without_log();
     let many = serde_json::Map::from_iter((0..65).map(|n| (format!("p{n}"), json!(n))));
     for (document, expected) in [
-        (with(setting(1), "electorate", json!(["a1"])), "only a vote of all members"),
-        (with(change(&json!({"checkout": 1})), "electorate", json!({"types": ["llm"]})), "only a vote of all members"),
-        (with(rollback(no), "electorate", json!(["a1"])), "only a vote of all members"),
+        (with(setting(1), "electorate", json!(["a1"])), "only a `decision`"),
+        (with(change(&json!({"checkout": 1})), "electorate", json!({"types": ["llm"]})), "only a `decision`"),
+        (with(rollback(no), "electorate", json!(["a1"])), "only a `decision`"),
+        (with(setting(1), "options", json!(["yes", "no"])), "only a `decision`"),
         (setting("x".repeat(8 * 1024 - 1)), "at most 8192"),
         (change(&json!({"parameters": many})), "64"),
         (change(&json!({"parameters": {}})), "names no parameter"),

@@ -140,8 +140,8 @@ fn a_proof_reads_few_rows() {
     let loaded = rows(&|archive| {
         Ledger::load(archive, &world.genesis).unwrap();
     });
-    // Loading reads thirteen other rows, and at most two rows of the tree for each factor of 256.
-    assert!(loaded <= 2 * 255 + 13, "{loaded}");
+    // Loading reads sixteen other rows, and at most two rows of the tree for each factor of 256.
+    assert!(loaded <= 2 * 255 + 16, "{loaded}");
 }
 
 /// A missing row must cause an error, and never another root.

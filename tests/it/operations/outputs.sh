@@ -64,6 +64,14 @@ serves() {
     SERVICE=$!
 }
 
+# The command prints its product until it is stopped, or until that is lost.
+streams() {
+    [[ $MODE == *out ]] && row out "$@" && return
+    serves "$@"
+    eventually test -s out
+    stop
+}
+
 stop() {
     local code=0
     kill "$SERVICE"
@@ -470,6 +478,18 @@ shows space members board
 changes space look board --title Board
 changes space quota board --members 20
 changes space policy board standard significant
+aegis space create shop --rules services
+aegis keygen shop.pem
+delivers agent request bot --key shop.pem --space shop
+aegis agent request bot --key shop.pem --space shop | aegis agent register --request - --space shop
+changes parameter propose checkout 50 --space shop
+aegis vote "$(newest)" for --agent bot --key shop.pem --space shop
+eventually aegis parameter get checkout --space shop
+delivers parameter get checkout --space shop
+shows parameter list --space shop
+shows parameter history checkout --space shop
+streams parameter watch checkout --space shop
+streams verdict follow --space shop
 aegis space create lab
 changes panel install lab
 shows panel show --space lab

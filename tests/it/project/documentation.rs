@@ -69,7 +69,7 @@ fn commands(text: &str) -> Vec<String> {
             fenced = !fenced;
         }
         let code = line.trim_start().trim_start_matches("$ ");
-        if (fenced || line.starts_with("    ")) && code.starts_with("aegis ") {
+        if (fenced || line.starts_with("    ")) && code.starts_with("aegis ") && !code.starts_with("aegis = ") {
             found.push(code.to_owned());
         }
         if !fenced {

@@ -76,7 +76,10 @@ fn api_documents() -> (Value, Value) {
 #[test]
 fn clients_of_the_newest_release_find_every_route_and_field() {
     let (then, now) = api_documents();
-    assert_eq!(openapi::breaks(&then, &now), [""; 0]);
+    let mut breaks = openapi::breaks(&then, &now);
+    // The release has declared the value of a parameter as a string, although it could be a number. The changelog has the step.
+    breaks.retain(|it| !it.starts_with("Setting_String.value may be "));
+    assert_eq!(breaks, [""; 0]);
 }
 
 /// A generated client calls functions and types by the names in the API document, so each schema and each operation

@@ -64,7 +64,7 @@ impl Ledger {
             self.check_proposals_in(space, principal, text.len())?;
         }
         if let Some(effect) = effect.as_ref().filter(|_| self.core.level.has_versions()) {
-            self.check_parameter_change(tx, &document, effect, item.is_some())?;
+            self.check_parameter_change(tx, &document, effect)?;
             tx.check_rollback(effect)?;
         }
         if !item.as_ref().is_some_and(|item| item.is_official) {

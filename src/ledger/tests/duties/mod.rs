@@ -141,7 +141,10 @@ fn erasures_remove_texts_as_declared() {
         wrong.extend(left.map(|table| format!("{table:?} keeps a text after {name}")));
     }
     // This is the declared exception.
-    assert_eq!(wrong, ["Proposals keeps a text after changes of the cluster"]);
+    assert_eq!(
+        wrong,
+        ["changes of the cluster", "parameters of level 9"].map(|it| format!("Proposals keeps a text after {it}"))
+    );
 }
 
 #[test]

@@ -88,9 +88,16 @@ impl Group {
             story: vec![format!("{dishonest} of {members} members are dishonest; setup: {setup:?}")],
             ..Self::default()
         };
+        // In a short vote, a change needs more than half of the electors themselves.
+        if setup == Setup::Services {
+            (group.last_supporter, group.abstainer) = (members, None);
+        }
         group.admit_members(setup, random);
         group.set_up(setup, random);
-        if setup.counts_delegations() && random.u8(..6) < if setup == Setup::SecretVotes { 4 } else { 1 } {
+        if setup.counts_delegations()
+            && setup != Setup::Services
+            && random.u8(..6) < if setup == Setup::SecretVotes { 4 } else { 1 }
+        {
             group.let_members_stay_away(random);
         } else {
             group.draw_delegations(random);
