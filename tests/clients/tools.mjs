@@ -51,6 +51,9 @@ assert((await one.ask('use_approval', { id: approval })).error, 'it works once')
 const { proposal_id: needless } = await one.call('request_approval', { title: 'Later', action, approvers: ['demo-2'] });
 await one.call('withdraw_approval', { id: needless });
 
+assert.deepEqual((await one.call('parameter', { action: 'list' })).parameters, []);
+assert.match(JSON.stringify(await one.ask('parameter', { action: 'history', name: 'checkout' })), /no decision has set/);
+
 const agents = await one.call('browse', { kind: 'agents' });
 assert.deepEqual(agents.agents[0], { id: 'demo-1', name: 'Demo agent 1', type: 'llm' });
 console.log(`every tool answers: ${two.tools.every((tool) => called.has(tool))}`);

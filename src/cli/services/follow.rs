@@ -1,11 +1,11 @@
 //! `aegis verdict follow`: delivers each verdict of a space, verified and in order.
 
-use std::fs::File;
-use std::io::{Seek as _, Write as _};
+use std::fs::{File, TryLockError};
+use std::io::{ErrorKind, Seek as _, Write as _};
 use std::path::{Path, PathBuf};
 
 use aegis_client::{DecidedError, ProvenVerdict, VerdictCursor, VerdictFeed};
-use aegis_files::{secret, state};
+use aegis_files::{secret, text};
 use aegis_ledger::Verdict;
 use clap::{Args, Subcommand};
 use serde::Serialize;
@@ -139,12 +139,23 @@ impl<'p> CursorFile<'p> {
     fn lock(path: &'p Path) -> Result<Self, Failure> {
         let lock_path = path.with_added_extension("lock");
         let lock = File::create(&lock_path).map_err(Failure::context(lock_path.display()))?;
-        lock.try_lock().map_err(Failure::context(format!("another follower uses {}", path.display())))?;
+        lock.try_lock().map_err(|error| match error {
+            TryLockError::WouldBlock => {
+                Failure::say(Exit::Failed, format_args!("another follower uses {}", path.display()))
+            }
+            TryLockError::Error(error) => Failure::context(lock_path.display())(error),
+        })?;
         Ok(Self { path, _lock: lock })
     }
 
     fn read(&self) -> Result<Option<VerdictCursor>, Failure> {
-        state::read(self.path).map_err(Failure::failed)
+        match text::read(self.path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            read => {
+                let cursor = read.map_err(Failure::context(self.path.display()))?.parse();
+                cursor.map(Some).map_err(Failure::context(self.path.display()))
+            }
+        }
     }
 
     fn write(&self, cursor: &VerdictCursor) -> Result<(), Failure> {

@@ -202,7 +202,7 @@ fn verify_exports(cluster: &mut Cluster, is_founded: bool) {
     for space in cluster.list("/spaces", "spaces") {
         let name = text(&space["space"]);
         for line in [
-            format!("space export {name} --dir reviewed-{name}"),
+            format!("space export {name} --dir reviewed-{name} --genesis c/genesis.json{founding}"),
             format!("verify --genesis c/genesis.json --export reviewed-{name}{founding}"),
         ] {
             let exit = cluster.cli(&line);

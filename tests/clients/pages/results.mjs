@@ -66,6 +66,7 @@ await Promise.all([cem.run('vote', roof, 'for'), eve.run('vote', roof, 'against'
 await page.getByRole('link', { name: 'See the result' }).click();
 await page.getByText('Your vote was counted').waitFor();
 assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it; more than half is needed\.$/);
+assert.match(await textOf('#finality'), /^This result is not final until /);
 assert.match(await textOf('#count table'), /For 3 60,0 % Against 2 40,0 %/);
 assert.doesNotMatch(await textOf('main'), /committee|genesis|`/);
 await examine(page, 'result-in-space');

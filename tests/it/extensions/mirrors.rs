@@ -228,6 +228,10 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     assert!(aegis_ok(&["mirror", "forget", &forgotten, "--dir", dir]).contains("no longer serves"));
     check_page(&third, &format!("/{forgotten}"), &["Rejected", "has removed the text"]).await;
     assert!(!text(&third, &format!("{API}/decisions")).await.contains(FORGOTTEN));
+    let file = eventually("the mirror has the verdict", async || get(&third, &verdict).await.error_for_status().ok());
+    let (file, saved) = (file.await.text().await.unwrap(), four.path("forgotten.verdict"));
+    std::fs::write(&saved, &file).unwrap();
+    assert!(aegis_ok(&["verify", &saved, "--genesis", &genesis]).contains("is final: no") && !file.contains(FORGOTTEN));
 
     // An administrator collects what no mirror may have.
     let bundle = |proposal: &str| four.ok(&["proposals", "bundle", proposal, "--justifications"]);
@@ -278,12 +282,6 @@ async fn mirrors_keep_every_public_decision_and_nothing_else() {
     sync(&second, &[], 4);
     assert_eq!(sync(&fifth, &[], 0)["closings"], recounted(&first, 6).await["closings"]);
     verify_bundles(&fifth, &genesis, 6);
-    let saved = four.path("erased.verdict");
-    let verdict = format!("{API}/proposals/{erased}/verdict");
-    let file = eventually("the mirror has the verdict", async || get(&first, &verdict).await.error_for_status().ok());
-    std::fs::write(&saved, file.await.text().await.unwrap()).unwrap();
-    assert!(aegis_ok(&["verify", &saved, "--genesis", &genesis]).contains("is final: yes"));
-    assert!(!std::fs::read_to_string(&saved).unwrap().contains(ERASED));
 
     // The backup lacks the erasure, the change of the committee and the last decision.
     four.restore(&snapshot, &keys);
