@@ -24,7 +24,7 @@ VOTERS, IN_FLIGHT = 10, 32
 
 def remove_waits(system: Aegis) -> None:
     policy, file = json.loads(system.command("policy", "show", "standard")), system.folder / "policy.json"
-    policy["policy"].update(appeal_window_s=0, implementation_delay_s=0)
+    policy.update(appeal_window_s=0, implementation_delay_s=0)
     file.write_text(json.dumps(policy))
     system.command("policy", "install", file)
 

@@ -239,9 +239,9 @@ class Aegis(System):
 
     def command(self, *words: object) -> bytes:
         operator = self.data / "operator"
-        words += ("--endpoint", self.leader(), "--token-file", operator / "admin.token",
-                  "--registrar-key", operator / "registrar.pem")
-        run = subprocess.run([self.binary, "-o", "json", *map(str, words)], capture_output=True)
+        words += ("--endpoint", self.leader(), "--token-file", operator / "admin.token")
+        env = {**os.environ, "AEGIS_REGISTRAR_KEY": str(operator / "registrar.pem")}
+        run = subprocess.run([self.binary, "-o", "json", *map(str, words)], capture_output=True, env=env)
         if run.returncode:
             raise SystemExit(run.stderr.decode())
         return run.stdout

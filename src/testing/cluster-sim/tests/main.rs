@@ -29,6 +29,7 @@ mod restores;
 mod results;
 mod secret_votes;
 mod seeds;
+mod services;
 mod silent_seats;
 mod slow;
 mod snapshots;
