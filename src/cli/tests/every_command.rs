@@ -10,7 +10,7 @@ use crate::line::help;
 
 const STORY: &str = "../../tests/it/operations/outputs.sh";
 /// The functions with which a row of the story begins.
-const ROWS: [&str; 7] = ["shows", "changes", "delivers", "passes_on", "serves", "notes", "delivers_text"];
+const ROWS: [&str; 8] = ["streams", "shows", "changes", "delivers", "passes_on", "serves", "notes", "delivers_text"];
 
 /// Returns each command that can run, with its words after `aegis`.
 fn commands() -> Vec<(String, Command)> {

@@ -266,7 +266,7 @@ fn only_all_members_set_values_and_only_within_the_limits() {
         (with(setting(1), "electorate", json!(["a1"])), "only a `decision`"),
         (with(change(&json!({"checkout": 1})), "electorate", json!({"types": ["llm"]})), "only a `decision`"),
         (with(rollback(no), "electorate", json!(["a1"])), "only a `decision`"),
-        (with(setting(1), "options", json!(["yes", "no"])), "only a `decision`"),
+        (with(with(setting(1), "options", json!(["yes", "no"])), "method", "plurality"), "only a `decision`"),
         (setting("x".repeat(8 * 1024 - 1)), "at most 8192"),
         (change(&json!({"parameters": many})), "64"),
         (change(&json!({"parameters": {}})), "names no parameter"),

@@ -66,10 +66,15 @@ serves() {
 
 # The command prints its product until it is stopped, or until that is lost.
 streams() {
-    [[ $MODE == *out ]] && row out "$@" && return
-    serves "$@"
-    eventually test -s out
-    stop
+    if [[ $MODE == *out ]]; then
+        row out "$@"
+    else
+        : >out
+        start "$@" &
+        SERVICE=$!
+        eventually test -s out
+        stop
+    fi
 }
 
 stop() {

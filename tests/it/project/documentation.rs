@@ -93,9 +93,9 @@ fn commands_in_documents_are_real() {
     for document in &documents() {
         for command in commands(&read(document)) {
             let mut path: Vec<&str> = Vec::new();
-            // The words after `--` belong to another program.
+            // The words after `--` or `|` belong to another program.
             let words = command.split_whitespace().skip(1);
-            let mut words = words.take_while(|word| word.trim_end_matches('\'') != "--").peekable();
+            let mut words = words.take_while(|word| !["--", "|"].contains(&word.trim_end_matches('\''))).peekable();
             // A global option with its value may precede the subcommand.
             let mut flags = Vec::new();
             while let Some(word) = words.next() {

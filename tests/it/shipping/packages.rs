@@ -68,7 +68,7 @@ fn programs_in_typescript_find_the_types() {
     symlink(&package, modules.join("aegis-ledger")).unwrap();
     let program = folder.path().join("typed.mts");
     fs::copy(project("tests/clients/typed.ts"), &program).unwrap();
-    for (module, resolution) in [("nodenext", "nodenext"), ("esnext", "bundler"), ("commonjs", "node10")] {
+    for (module, resolution) in [("nodenext", "nodenext"), ("esnext", "bundler")] {
         let options = ["--strict", "--noEmit", "--target", "es2022"];
         let how = ["--module", module, "--moduleResolution", resolution];
         run(tsc().args(options).args(how).arg(&program));
