@@ -13,6 +13,7 @@
 //! <dir>/incomplete   exists while the folder is being created or restored
 //! <dir>/failed       exists after the disk has failed; the folder never opens again
 //! <dir>/zstd         exists once the tables have rows that allow zstd
+//! <dir>/backups.json how far the operator's backups reach
 //! <dir>/mark-<name>  a flag that an operator set on this node, such as "hold the level"
 //! ```
 //!
@@ -93,9 +94,9 @@ pub use open::{CheckedFolder, OpenError};
 pub use options::{AppliedReport, StoreObserver, StoreOptions, SyncedReport};
 pub use replace::{DataReplacement, has_data, is_in_use, replaced_folders};
 pub use snapshot::{
-    BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir, SnapshotFile, SnapshotHeader,
-    SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord, TablesHasher, VerifiedSnapshot, restore,
-    tables_digest, verify, write_later_snapshot, write_snapshot,
+    BadSnapshot, Chunk, InstallError, ReceiveError, ReplayTables, RestoreError, SaveError, SnapshotDir, SnapshotFile,
+    SnapshotHeader, SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord, TablesHasher, VerifiedSnapshot,
+    restore, tables_digest, verify, write_later_snapshot, write_snapshot,
 };
 pub use space::DiskSpace;
 pub use state::CommitError;

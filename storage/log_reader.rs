@@ -111,6 +111,13 @@ pub(crate) fn visit_disk(
     iterator.status().map_err(|error| unreadable(database, error))
 }
 
+pub(crate) fn first_on_disk(database: &Database) -> Result<Option<u64>, ReadLogError> {
+    let mut iterator = database.db.raw_iterator_cf(&database.log());
+    iterator.seek_to_first();
+    iterator.status().map_err(|error| unreadable(database, error))?;
+    iterator.key().map(codec::decode_number).transpose().map_err(|error| ReadLogError::damaged(0, error))
+}
+
 /// Checks the newest entries of a log that begins at `first`, and all that are not applied. Returns the index after the
 /// last entry. Older entries are checked when they are read.
 pub(crate) fn check_end(database: &Database, first: u64, applied: Option<u64>) -> Result<u64, ReadLogError> {

@@ -75,6 +75,11 @@ impl StoreView {
         log_reader::visit_disk(self.frozen.borrow_owner().database(), range, record)
     }
 
+    /// Returns the index of the oldest entry in the log of a [stopped node](crate::CheckedFolder::read).
+    pub fn first_in_log(&self) -> Result<Option<u64>, ReadLogError> {
+        log_reader::first_on_disk(self.frozen.borrow_owner().database())
+    }
+
     pub(crate) fn reader(&self) -> GenerationReader<'_> {
         let generation = self.frozen.borrow_owner();
         let frozen = self.frozen.borrow_dependent();

@@ -24,6 +24,7 @@ SHELL_EXAMPLES = """
 # These are the tools of scripts/deps, each with the tests of `make test-rest` that are skipped without it.
 # The other tests name their tools with `needs!`, since a plain `cargo test` runs them too.
 TOOLS = {
+    "age": "disasters::a_service_goes_on",
     "caddy": "extensions::pages::",
     "chromium": """
         extensions::pages:: extensions::secret_voters:: enrolment::people_log_in_and_join_in_a_browser
@@ -58,9 +59,11 @@ TOOLS = {
         extensions::models:: extensions::secret:: extensions::standing:: operations::exports::""",
     "python3-pip": "shipping::packages::",
     "python_modules": "extensions::tools::",
+    "rclone": "disasters::a_service_goes_on",
     "ssh": "extensions::consent:: extensions::seal:: operations::disasters:: operations::life::",
     "sshd": "extensions::seal:: operations::disasters::",
     "systemd": "packaging::the_units_work",
     "tzdata": "extensions::pages:: shipping::packages::",
+    "weed": "disasters::a_service_goes_on",
     "xz": "operations::life::",
 }

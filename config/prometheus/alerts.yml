@@ -144,7 +144,7 @@ groups:
           runbook: "docs/monitoring.md#aegispeerfailures"
 
       - alert: AegisAlarm
-        expr: aegis_alarm{code!~"low_space|files_lost|no_leader|clock_off|distrusted_node"} == 1
+        expr: aegis_alarm{code!~"low_space|files_lost|no_leader|clock_off|distrusted_node|backup_behind"} == 1
         for: 5m
         labels:
           severity: warning
@@ -270,6 +270,19 @@ groups:
           summary: "{{ $labels.instance }}: {{ $value | printf \"%.0f\" }} entries since the last snapshot"
           description: "While a node is sent a snapshot, the log after it must be kept. The log grows if the transfer does not end."
           runbook: "docs/monitoring.md#aegissnapshotoverdue"
+
+      - alert: AegisBackupBehind
+        # A node that the follower cannot reach does not learn of its progress.
+        expr: >-
+          min by (job, cluster) (aegis_backup_lag_seconds) > 60
+          and on (job, cluster) aegis_alarm{code="backup_behind"} == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: losing all machines would cost {{ $value | printf \"%.0f\" }} s of writes"
+          description: "`aegis snapshot follow` has stopped, or cannot store its files."
+          runbook: "docs/monitoring.md#aegisbackupbehind"
 
       - alert: AegisBackupOverdue
         # Without a backup, the time counts from the first start of a node.

@@ -609,6 +609,28 @@ tests:
               description: "Do not restart the node: its process may have the last copy of the data. Save a snapshot first."
               runbook: "docs/monitoring.md#aegisfileslost"
 
+  - name: "a continuous backup is behind, and a nightly one is not"
+    interval: 15s
+    input_series:
+      - series: 'aegis_backup_lag_seconds{job="aegis",instance="node-1:8003"}'
+        values: '300x40'
+      - series: 'aegis_alarm{job="aegis",instance="node-1:8003",code="backup_behind"}'
+        values: '0x20 1x20'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: AegisBackupBehind
+        exp_alerts: []
+      - eval_time: 8m
+        alertname: AegisBackupBehind
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+            exp_annotations:
+              summary: "aegis: losing all machines would cost 300 s of writes"
+              description: "`aegis snapshot follow` has stopped, or cannot store its files."
+              runbook: "docs/monitoring.md#aegisbackupbehind"
+
   - name: "alarms that have no alert of their own"
     interval: 15s
     input_series:

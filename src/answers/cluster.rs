@@ -1,12 +1,14 @@
 //! The operations for a cluster's operators: leadership, membership, levels, comparisons of tables, and backups.
 
 mod autopilot;
+mod backups;
 mod comparison;
 mod level;
 mod members;
 mod settings;
 
 pub use autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
+pub use backups::{BackupKind, BackupReport, BackupStatus};
 pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
 pub use level::{Hindrance, HoldLevelRequest, KeptBack, LevelStatus, LevelUnknown, RaiseLevelRequest};
 pub use members::{
@@ -31,6 +33,7 @@ pub const AUTOPILOT: ApiPath<AutopilotStatus> = ApiPath::new("/cluster/autopilot
 pub const SETTINGS: ApiPath<NodeSettings> = ApiPath::new("/cluster/settings");
 pub const SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot");
 pub const LIVE_SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot/stream");
+pub const LOG: ApiPath<Raw> = ApiPath::new("/cluster/log");
 pub const DRAFTS: ApiPath<Raw> = ApiPath::new("/cluster/drafts");
 pub const DRAFT_DELETIONS: ApiPath<Raw> = ApiPath::new("/cluster/drafts/deletions");
 pub const REPORT_BACKUP: ApiPath<Raw> = ApiPath::new("/cluster/backups");

@@ -94,6 +94,9 @@ pub struct ClusterStatus {
     /// The agents that vote on decisions that affect all spaces.
     #[schema(value_type = Deciders, required = true)]
     pub deciders: Option<Deciders>,
+    /// How far the backups reach. Absent if the node has heard of none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub backup: Option<crate::cluster::BackupStatus>,
     /// Whether the node stores drafts, comments or shared state, which snapshots do not contain. Absent if it does not.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_drafts: bool,

@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use aegis_answers::cluster::NodeSettings;
 pub use aegis_answers::cluster::{
-    Absence, AutopilotStatus, Hindrance, KeptBack, Leadership, Member, MemberRole, MemberState, NewLearner,
-    NodeAddresses, NodeNumber, TablesComparison,
+    Absence, AutopilotStatus, BackupKind, BackupReport, BackupStatus, Hindrance, KeptBack, Leadership, Member,
+    MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, TablesComparison,
 };
 pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
@@ -183,6 +183,11 @@ pub trait Backend: Send + Sync + 'static {
     /// Streams a snapshot while the node encodes it, without writing a file first.
     fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError>;
 
+    /// Encodes the applied entries after `after` as a log file. It may end before `until`. `None` if they were purged.
+    fn log_file(&self, after: u64, until: u64) -> BoxFuture<'_, Result<Option<Bytes>, SnapshotError>>;
+
+    fn report_backup(&self, report: BackupReport);
+
     /// The checks of `/livez`, which show whether the process works.
     fn liveness(&self) -> Vec<HealthPart>;
 
@@ -343,6 +348,7 @@ pub struct NodeStatus {
     pub disk_encryption: &'static str,
     /// The alarms that are raised.
     pub alarms: Vec<Alarm>,
+    pub backup: Option<BackupStatus>,
     /// True if the tables have another history than the committee has signed.
     pub is_contradicted: bool,
     pub version: String,

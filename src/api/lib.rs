@@ -26,10 +26,10 @@ mod settings;
 
 pub use aegis_answers::bundle;
 pub use backend::{
-    Absence, Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency, Contradiction, Credential,
-    HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding, LiveSnapshot, Member, MemberRole,
-    MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus, ReadError, SeatStanding, SnapshotError,
-    SnapshotStream, SubmitError, TablesComparison,
+    Absence, Alarm, AutopilotStatus, Backend, BackupKind, BackupReport, ChangeError, ClusterReadings, Consistency,
+    Contradiction, Credential, HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding, LiveSnapshot,
+    Member, MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole, NodeStatus, ReadError,
+    SeatStanding, SnapshotError, SnapshotStream, SubmitError, TablesComparison,
 };
 pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};

@@ -185,7 +185,11 @@ catalogue! {
     Gauge SNAPSHOT_LAST_SUCCESS = "aegis_snapshot_last_success_timestamp_seconds", Seconds;
         "Unix time at which this node last wrote a snapshot file; 0 before the first."
     Gauge BACKUP_LAST_SUCCESS = "aegis_backup_last_success_timestamp_seconds", Seconds;
-        "Unix time of the last backup (`aegis snapshot save`) from this node; 0 before the first since its start. Failed and stale backups do not count."
+        "Unix time of the last full backup; 0 before the first. Failed and stale backups do not count."
+    Gauge BACKUP_LAG = "aegis_backup_lag_seconds", Seconds;
+        "Age of the oldest write that no backup has, which the loss of all machines would cost. Absent before the first backup."
+    Gauge BACKUP_LAST_DRILL = "aegis_backup_last_drill_timestamp_seconds", Seconds;
+        "Unix time of the last `aegis restore --dry-run` that has succeeded; 0 before the first."
     Gauge CERTIFICATE_ENDS = "aegis_certificate_end_timestamp_seconds", Seconds;
         "Unix time at which the certificate for other nodes expires."
     Gauge API_CERTIFICATE_ENDS = "aegis_api_certificate_end_timestamp_seconds", Seconds;

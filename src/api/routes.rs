@@ -238,6 +238,7 @@ routes! {
         node::settings.operator_only().at_every_level();
         backups::snapshot.unlimited().operator_only().at_every_level();
         backups::live_snapshot.operator_only().at_every_level();
+        backups::log.operator_only().at_every_level();
         backups::drafts.whole_state().operator_only().at_every_level();
         backups::draft_deletions.whole_state().operator_only().at_every_level();
         backups::report.body(BodyRule::Nothing).operator_only().at_every_level();

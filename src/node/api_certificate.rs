@@ -25,6 +25,7 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::server::{ClientHello, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use rustls::version::TLS13;
+use x509_parser::extensions::GeneralName;
 use x509_parser::parse_x509_certificate;
 use x509_parser::time::ASN1Time;
 
@@ -128,6 +129,16 @@ impl ApiCertificate {
             Alarm::new("certificate_name", problem)
                 .with_remedy(format!("renew it with {}", RemedyCommand::RenewFor { id: node, host }))
         })
+    }
+
+    /// Returns `None` for a certificate of another authority.
+    pub(crate) fn host_names(&self) -> Option<Vec<String>> {
+        let current = self.current.read();
+        let (_, parsed) = parse_x509_certificate(current.end_entity_cert().ok()?).ok()?;
+        let names = parsed.subject_alternative_name().ok()??.value.general_names.iter();
+        let names =
+            names.filter_map(|it| if let GeneralName::DNSName(name) = it { Some((*name).to_owned()) } else { None });
+        parsed.issuer().to_string().starts_with(OWN_ISSUER).then(|| names.collect())
     }
 
     /// Creates the TLS configuration for clients' connections, which always uses the newest certificate.

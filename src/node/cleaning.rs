@@ -23,6 +23,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+use super::backup_progress::BackupProgress;
 use super::comparison::SeatRetention;
 use crate::disk::cleaning_failure::CleaningFailure;
 use crate::disk::own_records;
@@ -53,6 +54,7 @@ pub(crate) struct FileCleaner {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) drafting: Arc<Drafting>,
     pub(crate) seats: SeatRetention,
+    pub(crate) backups: Arc<BackupProgress>,
     pub(crate) failure: CleaningFailure,
     /// The shortest time between two cleanings.
     pub(crate) interval: Duration,
@@ -124,6 +126,7 @@ impl FileCleaner {
         if first.is_some_and(|first| first <= index.0) {
             self.store.check_space_for_cleaning()?;
             self.seats.wait_for_quorum(index.0).await;
+            self.backups.wait_for_follower(index.0).await;
         }
         self.raft.purge_log(index.0, PURGE_DEADLINE).await?;
         let store = self.store.clone();

@@ -13,6 +13,7 @@ mod admission;
 mod alarms;
 pub mod api_certificate;
 mod backend;
+mod backup_progress;
 mod changed_files;
 mod cleaning;
 pub mod cluster;

@@ -14,6 +14,7 @@ use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::admission::AdmissionControl;
+use super::backup_progress::{BackupProgress, NodeRetention};
 use super::comparison::{Comparisons, SeatRetention, SnapshotCheck};
 use super::conduct::NodeConduct;
 use super::connections::Connections;
@@ -40,6 +41,7 @@ pub(crate) struct LedgerReplica {
     pub(super) received: Arc<ReceivedEntries>,
     pub(super) fetcher: Fetcher,
     pub(super) drafting: Arc<Drafting>,
+    pub(super) backups: Arc<BackupProgress>,
     pub(super) cleaning: CleaningFailure,
     pub(super) delays: Arc<Delays>,
     pub(super) validators: ValidatorLinks,
@@ -72,6 +74,7 @@ impl LedgerReplica {
             setup.observers.ledger(),
             setup.traces.clone(),
         );
+        let backups = Arc::new(BackupProgress::open(store.clone()));
         let raft = RaftNode::start(RaftParts {
             settings: raft_settings(&config.raft),
             store: store.clone(),
@@ -80,7 +83,7 @@ impl LedgerReplica {
             machine: Box::new(machine),
             admission: conduct.admission(admission.clone()),
             guard: Arc::new(SnapshotCheck(Arc::clone(&comparisons))),
-            retention: Arc::new(SeatRetention(Arc::clone(&comparisons))),
+            retention: Arc::new(NodeRetention(SeatRetention(Arc::clone(&comparisons)), Arc::clone(&backups))),
             clock: Arc::clone(&clock),
             observer: setup.observers.raft(),
             seat: validators.key().map(|key| key.public().to_bytes()),
@@ -99,6 +102,7 @@ impl LedgerReplica {
             progress,
             received,
             fetcher,
+            backups,
             cleaning: CleaningFailure::default(),
             delays: setup.observers.delays(),
             validators,

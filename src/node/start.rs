@@ -117,6 +117,7 @@ fn own_reading(
         },
         alarms,
         config: Arc::clone(config),
+        api_certificate: Arc::clone(&setup.api_certificate),
         store: replica.store.clone(),
         raft: Arc::clone(&replica.raft),
         contacts: Arc::clone(&cluster.reports.contacts),

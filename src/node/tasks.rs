@@ -42,6 +42,7 @@ impl BackgroundTasks {
         tasks.spawn(SetBackNodes::new(setup, replica, Arc::clone(&cluster.reports)).record());
         tasks.compare_tables(setup, replica);
         tasks.clean_files(setup, replica);
+        tasks.spawn(Arc::clone(&replica.backups).run());
         tasks.spawn(lost_files::watch(replica.store.clone()));
         tasks.replicate_drafts(replica, edge);
         tasks.spawn(Arc::clone(&setup.api_certificate).follow_files());
@@ -105,6 +106,7 @@ impl BackgroundTasks {
             clock: Arc::clone(&replica.clock),
             drafting: Arc::clone(&replica.drafting),
             seats: SeatRetention(Arc::clone(&replica.comparisons)),
+            backups: Arc::clone(&replica.backups),
             failure: replica.cleaning.clone(),
             interval: Duration::from_secs(setup.config.storage.cleaning_interval_s.into()),
             erased: replica.progress.erased.clone(),

@@ -4,6 +4,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod backup_file;
+mod backup_folder;
 mod counted;
 pub mod folder;
 mod lists;
@@ -21,19 +22,21 @@ mod tests;
 mod writes;
 
 pub use aegis_drafting::merge_deletion_lists;
-pub use aegis_node::stopped::{aside_name, store_folder};
+pub use aegis_node::stopped::{LOG_FILE_BYTES_MAX, LogFile, aside_name, store_folder};
 pub use aegis_raft::restores_before;
 pub use backup_file::{BackupHead, BackupPart, BackupReader, BackupWriter, is_backup, read_part};
+pub use backup_folder::{BackupFolder, BackupOrigin, FullBackup, LogName, ONE_FILE, SNAPSHOT};
 pub use counted::{ByteProgress, CountedBytes};
 pub use lists::{deleted_drafts, erased_texts};
 pub use log_end::LogEnd;
 pub use members::SavedMember;
 pub use restore::{
-    ComparedData, NewerSource, RestoreInput, RestorePlan, RestoreResult, RestoredFiles, UnbelievedSource,
+    ComparedData, Moment, MomentReplay, NewerSource, RestoreInput, RestorePlan, RestoreResult, RestoredFiles,
+    UnbelievedSource, UndoneWrites, decision,
 };
 pub use snapshot_status::{
     DataPosition, SnapshotStatusError, SnapshotSummary, position_of, snapshot_summary, starts_like_backup,
 };
 pub use start_check::{StartOutlook, check_files, outlook};
-pub use stopped::{StoredData, back_up_folder};
+pub use stopped::{StoredData, back_up_folder, export_log};
 pub use testimony::{HistoryMark, SeatTestimony, TablesScan};

@@ -28,8 +28,8 @@ impl LogEnd {
             AuditEntry::read(&tables, number)?.iter().for_each(|entry| writes.add(entry));
         }
         Ok(Self {
-            index: tail.reached.applied.index,
-            term: tail.reached.term,
+            index: tail.reached.index(),
+            term: tail.reached.term(),
             head: core.audit_entries.checked_sub(1).map(|number| HistoryMark::Entry { number, hash: core.audit_head }),
             writes: writes.lines().collect(),
         })

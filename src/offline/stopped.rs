@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use aegis_drafting::{DeletionList, FOLDER, write_folder_backup};
 use aegis_ledger::{Genesis, query};
 use aegis_node::disk::data_folder::marked_as_set_back;
-use aegis_node::stopped::{LogTail, read};
+use aegis_node::stopped::{LOG_FILE_BYTES, LogFile, LogTail, read};
 use aegis_storage::write_later_snapshot;
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -29,6 +29,9 @@ pub struct StoredData {
     pub has_run: bool,
     /// `None` if the records of the seat are damaged. The tables can still be restored.
     pub testimony: Option<SeatTestimony>,
+    /// The index of the oldest entry in the log.
+    #[serde(default)]
+    pub log_start: Option<u64>,
     pub log_end: LogEnd,
     /// The nodes that this one has found to be set back, unless the operator has ended that alarm.
     pub set_back: BTreeSet<u64>,
@@ -49,6 +52,7 @@ impl StoredData {
                 members: members::at(applied)?,
                 has_run: query::core(view)?.incarnation == identity.incarnation,
                 testimony: SeatTestimony::read(view).ok(),
+                log_start: view.first_in_log()?,
                 log_end: LogEnd::of(view, &LogTail::apply(view, applied, last_index, genesis)?)?,
                 set_back: marked_as_set_back(dir)?,
             })
@@ -65,7 +69,7 @@ impl StoredData {
 pub fn back_up_folder(dir: &Path, genesis: Option<&Genesis>, to: impl Write) -> Result<()> {
     read(dir, |view, applied, last_index| {
         let tail = LogTail::apply(view, applied, if genesis.is_some() { last_index } else { 0 }, genesis)?;
-        let applied = &tail.reached.applied;
+        let applied = &tail.reached.applied();
         let head = BackupHead {
             cluster_id: view.identity().cluster_id,
             incarnation: view.identity().incarnation,
@@ -91,5 +95,24 @@ pub fn back_up_folder(dir: &Path, genesis: Option<&Genesis>, to: impl Write) -> 
             file.end(listed.is_ok())?;
         }
         Ok(file.finish().map(drop)?)
+    })
+}
+
+/// Writes the committed entries after an index as a series of log files.
+pub fn export_log(dir: &Path, mut after: u64, mut to: impl Write) -> Result<()> {
+    read(dir, |view, applied, _| {
+        while after < applied.index {
+            let (mut records, mut bytes) = (Vec::new(), 0);
+            view.visit_log(after + 1..applied.index + 1, |record| {
+                bytes += record.payload.len();
+                records.push(record);
+                bytes < LOG_FILE_BYTES
+            })?;
+            ensure!(!records.is_empty(), "its log lacks entry {}", after + 1);
+            let file = LogFile::of(view, after, records)?;
+            to.write_all(&file.encode().0)?;
+            after = file.last();
+        }
+        Ok(to.flush()?)
     })
 }

@@ -26,6 +26,7 @@
 //! | `reads` | rounds of read barriers |
 //! | `leadership` | whether there is a leader, the early election after its process has died, when and how it stops leading |
 //! | `log`, `record` | the log and its bytes, a stalled disk, followers that lack entries, and when they learn of commits |
+//! | `replay`, `restore` | the log outside of Raft, and the start of a new incarnation |
 //! | `retention` | when old entries leave the log |
 //! | `apply`, `machine` | the thread that applies |
 //! | `snapshot` | building, checking and installing snapshots |
@@ -50,6 +51,7 @@ mod observer;
 mod protocol;
 mod reads;
 mod record;
+mod replay;
 mod restore;
 mod retention;
 mod retry;
@@ -81,9 +83,8 @@ pub use node::{BootstrapError, RaftNode, RaftParts, RecoverError, StartError};
 pub use observer::{NoObserver, Observer};
 pub use protocol::milestones::{LostWrites, OwnPast};
 pub use reads::BarrierError;
-pub use restore::{
-    IncarnationStart, IncarnationStartError, ReplayedLog, incarnation_start, members_at, replay_log, restores_before,
-};
+pub use replay::{LogCursor, NextEntry};
+pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, members_at, restores_before};
 pub use retention::{LogRetention, NoRetention};
 pub use settings::{RaftSettings, SettingsError};
 pub use snapshot::failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};

@@ -4,14 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
 use aegis_peers::NodeId;
-use aegis_storage::{Applied, SnapshotHeader, StoreView};
+use aegis_storage::{Applied, SnapshotHeader};
 use bytes::Bytes;
-use openraft::EntryPayload;
 
 use crate::addresses::MemberAddresses;
-use crate::apply::applier::machine_entry;
-use crate::log::disk::{AppliedState, decode_entry, encode_log_id};
-use crate::machine::CommittedEntry;
+use crate::log::disk::{AppliedState, encode_log_id};
 use crate::members::RaftMemberRole;
 use crate::types::{RaftMembership, RawId, StoredMembership, log_id, node_id};
 use crate::wire::SPARE_TERMS;
@@ -65,36 +62,6 @@ pub fn members_at(
         (node_id(*id), (node.clone(), role))
     });
     Ok(members.collect())
-}
-
-/// The position up to which the log of a stopped node was applied.
-pub struct ReplayedLog {
-    pub applied: Applied,
-    pub term: u64,
-}
-
-/// Passes the commands that a stopped node has in its log after `applied` to `apply`, until that returns false, or one cannot be read.
-/// Nobody knows whether they were committed, so changes of the members are left out.
-pub fn replay_log(
-    view: &StoreView,
-    applied: &Applied,
-    last_index: u64,
-    mut apply: impl FnMut(CommittedEntry) -> bool,
-) -> io::Result<ReplayedLog> {
-    let mut state = AppliedState::decode(Some(applied)).map_err(io::Error::other)?;
-    let mut take = |record| {
-        let entry = decode_entry(record).ok().filter(|entry| Some(entry.log_id) > state.last)?;
-        if let EntryPayload::Normal(command) = &entry.payload {
-            apply(machine_entry(entry.log_id, command).ok()?).then_some(())?;
-        }
-        state.last = Some(entry.log_id);
-        Some(())
-    };
-    if applied.index < last_index {
-        view.visit_log(applied.index + 1..last_index + 1, |record| take(record).is_some()).map_err(io::Error::other)?;
-    }
-    let term = state.last.map_or(0, |last| last.leader_id.term);
-    Ok(ReplayedLog { applied: state.encode().unwrap_or_else(|| applied.clone()), term })
 }
 
 fn read(applied: &Applied) -> Result<AppliedState, IncarnationStartError> {

@@ -43,6 +43,7 @@ pub(crate) mod estimate;
 mod files;
 pub(crate) mod install;
 mod receive;
+mod replay;
 mod restore;
 
 use std::io;
@@ -56,6 +57,7 @@ pub use encode::{SaveError, write_later_snapshot, write_snapshot};
 pub use files::{SnapshotDir, SnapshotFile, verify};
 pub use install::InstallError;
 pub use receive::{ReceiveError, SnapshotReceiver, VerifiedSnapshot};
+pub use replay::ReplayTables;
 pub use restore::{RestoreError, restore};
 
 use crate::applied::Applied;

@@ -1,4 +1,4 @@
-//! Backups, and the snapshots in them.
+//! Backups, the snapshots in them, and log files.
 
 #![no_main]
 
@@ -6,6 +6,9 @@
 #[expect(dead_code, reason = "nothing is written here")]
 #[path = "../../src/offline/backup_file.rs"]
 mod backup_file;
+#[expect(dead_code, reason = "no store is read here")]
+#[path = "../../src/node/stopped/log_file.rs"]
+mod log_file;
 
 use std::io::Read;
 
@@ -23,6 +26,11 @@ fn read_snapshot(input: impl Read) {
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     read_snapshot(bytes);
+    // The fuzzer cannot guess the digest at the end.
+    let sealed = [bytes, aegis_crypto::Digest::of(bytes).as_bytes()].concat();
+    if let Ok((file, _)) = log_file::LogFile::decode(&sealed) {
+        assert_eq!(file.encode().0, sealed);
+    }
     let Ok((mut reader, _)) = BackupReader::new(bytes) else { return };
     while let Ok(Some(part)) = reader.next_part() {
         if part == BackupPart::Snapshot {

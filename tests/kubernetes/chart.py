@@ -103,4 +103,10 @@ chart = yaml.safe_load((CONFIG / "helm/Chart.yaml").read_text())
 assert re.findall('(?m)^version = "(.*)"', Path("Cargo.toml").read_text()) == [chart["appVersion"]]
 for wrong, reason in (("image=", "Dockerfile"), ("comittee=true", "comittee"), ("relay.agent=", "agent")):
     assert reason in helm("template", *ALL, "--set", wrong).stderr, wrong
+following = rendered(*ALL, "--set", "backup.follow=true")
+follower = following["Deployment/aegis-backup"]["spec"]
+assert follower["template"]["spec"]["containers"][0]["command"][:3] == ["aegis", "snapshot", "follow"]
+assert follower["selector"]["matchLabels"].items() <= follower["template"]["metadata"]["labels"].items()
+assert "CronJob/aegis-backup" in full and "CronJob/aegis-backup" not in following
+
 print("The chart renders as it should.")

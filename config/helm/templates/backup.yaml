@@ -1,19 +1,17 @@
 {{- include "aegis.cleanValues" . }}
-{{- define "aegis.backupJob" -}}
-backoffLimit: 3
-# A job that never starts would keep all later ones from running.
-activeDeadlineSeconds: 21600
+{{- define "aegis.backupPod" -}}
+{{- $follows := .Values.backup.follow | default false -}}
 template:
   metadata: {{- include "aegis.podMetadata" (list $ "backup") | nindent 4 }}
   spec:
     {{- include "aegis.pod" . | nindent 4 }}
-    restartPolicy: Never
+    restartPolicy: {{ ternary "Always" "Never" $follows }}
     containers:
       - name: backup
         image: {{ with .Values.backup.image }}{{ quote . }}{{ else }}{{ include "aegis.image" . }}{{ end }}
         {{- include "aegis.container" . | nindent 8 }}
-        command: [aegis, snapshot, save, --into, /var/lib/aegis]
-        args: {{ toJson .Values.backup.args }}
+        command: [aegis, snapshot, {{ ternary "follow" "save" $follows }}, --into, /var/lib/aegis]
+        args: {{ toJson (ternary .Values.backup.followArgs .Values.backup.args $follows) }}
         env: {{- include "aegis.clientEnv" . | nindent 10 }}
         resources: {{ toJson .Values.backup.resources }}
         volumeMounts:
@@ -23,9 +21,28 @@ template:
       - {name: data, persistentVolumeClaim: {claimName: {{ include "aegis.name" . }}-backup}}
       {{- include "aegis.clientVolumes" (list . "backup") | nindent 6 }}
 {{- end }}
+{{- define "aegis.backupJob" -}}
+backoffLimit: 3
+# A job that never starts would keep all later ones from running.
+activeDeadlineSeconds: 21600
+{{ include "aegis.backupPod" . }}
+{{- end }}
 {{- if .Values.backup.enabled }}
-{{- $job := include "aegis.backupJob" . }}
 {{ include "aegis.volume" (list . "backup") }}
+{{- end }}
+{{- if and .Values.backup.enabled .Values.backup.follow }}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  {{- include "aegis.metadata" (list $ "backup" "backup") | nindent 2 }}
+spec:
+  replicas: 1
+  strategy: {type: Recreate}
+  selector: {matchLabels: {{ include "aegis.selector" (list $ "backup") }}}
+  {{- include "aegis.backupPod" . | nindent 2 }}
+{{- else if .Values.backup.enabled }}
+{{- $job := include "aegis.backupJob" . }}
 ---
 apiVersion: batch/v1
 kind: CronJob

@@ -1,20 +1,20 @@
-//! Snapshots for operators, and the time of the last backup.
+//! Snapshots and the log for operators, and their reports of backups.
 
 use std::io;
 use std::sync::Arc;
-use std::time::{SystemTime, UNIX_EPOCH};
 
 use aegis_answers::schema;
 use aegis_drafting::DraftingError;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use futures::{Stream, StreamExt as _, TryStreamExt as _};
+use futures::{Stream, StreamExt as _, TryStreamExt as _, stream};
 use http::{HeaderName, HeaderValue};
 
-use crate::backend::Consistency;
-use crate::metrics;
+use crate::backend::{BackupKind, BackupReport, Consistency};
+use crate::problem::Problem;
 use crate::server::call::Call;
+use crate::server::query::Query;
 use crate::server::reply::{HandlerResult, Reply};
 
 /// Take a snapshot
@@ -53,11 +53,12 @@ pub(crate) async fn snapshot(call: &Call) -> HandlerResult {
     let digest = format!("sha-256=:{}:", STANDARD.encode(snapshot.digest.as_bytes()));
     let digest = HeaderValue::try_from(digest).expect("base64 is visible ASCII");
     // An HTTP/1.1 connection knows the length and reads nothing after the last byte, so the stream never reports its end.
-    let mut left = snapshot.len;
+    let (mut left, backend) = (snapshot.len, Arc::clone(backend));
+    let report = BackupReport { index: Some(snapshot.index.0), ..BackupReport::default() };
     let stream = snapshot.stream.inspect_ok(move |piece| {
         left = left.saturating_sub(piece.len() as u64);
         if left == 0 && counts_as_backup {
-            record_backup();
+            backend.report_backup(report);
         }
     });
     let reply = Reply::stream("application/octet-stream", Some(snapshot.len), stream.boxed());
@@ -138,26 +139,65 @@ fn download(pieces: impl Stream<Item = Result<Bytes, DraftingError>> + Send + 's
     Reply::stream("application/octet-stream", None, stream)
 }
 
+/// Download log entries
+///
+/// Sends the committed entries after `after` as a log file, for `aegis snapshot follow`. The file ends at `until`, at the
+/// last entry that this node has applied, or at about 16 MiB. The answer is 404 if the node has purged the first entry.
+#[utoipa::path(
+    get,
+    path = aegis_answers::cluster::LOG.template(),
+    operation_id = "read_log",
+    tag = "cluster",
+    params(
+        ("after" = Option<u64>, Query, description = "The index before the first entry; by default 0"),
+        ("until" = Option<u64>, Query, description = "The index of the last entry"),
+    ),
+    responses(
+        (status = 200, description = "The log file", body = Vec<u8>, content_type = "application/octet-stream"),
+    ),
+    security(("token" = [])),
+)]
+pub(crate) async fn log(call: &Call) -> HandlerResult {
+    let mut query = call.query()?;
+    let (after, until) = (number(&mut query, "after")?, number(&mut query, "until")?);
+    query.finish()?;
+    let file = call.backend().log_file(after.unwrap_or(0), until.unwrap_or(u64::MAX)).await?;
+    let file = file.ok_or_else(|| Problem::not_found("this node has purged these entries; take a snapshot"))?;
+    Ok(Reply::stream("application/octet-stream", Some(file.len() as u64), stream::iter([Ok(file)]).boxed()))
+}
+
 /// Report a backup
 ///
-/// Sets this node's metric `aegis_backup_last_success_timestamp_seconds` to the current time. Call it when a snapshot
-/// that was taken with `consistency=linearizable` is checked and stored.
+/// Tells this node that a backup is checked and stored. Its status, its metrics and the alarm `backup_behind` then show
+/// how far the backups reach. Report a snapshot only if it was taken with `consistency=linearizable`.
 #[utoipa::path(
     post,
     path = aegis_answers::cluster::REPORT_BACKUP.template(),
     operation_id = "report_backup",
     tag = "cluster",
+    params(
+        ("kind" = inline(Option<BackupKind>), Query, description = "By default `full`"),
+        ("incarnation" = Option<u64>, Query, description = "A node of another incarnation ignores the report"),
+        ("index" = Option<u64>, Query, description = "The last log entry that a restore would reach"),
+        ("received" = Option<u64>, Query, description = "The node keeps the entries after this one for a minute"),
+    ),
     responses((status = 204, description = "The backup is recorded")),
     security(("token" = [])),
 )]
 pub(crate) async fn report(call: &Call) -> HandlerResult {
-    call.query()?.finish()?;
-    record_backup();
+    let mut query = call.query()?;
+    let kind = |word: &str| BackupKind::ALL.into_iter().find(|it| it.as_str() == word);
+    let report = BackupReport {
+        kind: query.take_parsed("kind", "full, log or drill", kind)?.unwrap_or_default(),
+        incarnation: number(&mut query, "incarnation")?,
+        index: number(&mut query, "index")?,
+        received: number(&mut query, "received")?,
+    };
+    query.finish()?;
+    call.backend().report_backup(report);
     Ok(Reply::no_content())
 }
 
-fn record_backup() {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH);
-    let seconds = now.unwrap_or_default().as_secs_f64();
-    metrics::BACKUP_LAST_SUCCESS.with([]).set(seconds);
+fn number(query: &mut Query<'_>, name: &str) -> Result<Option<u64>, Problem> {
+    query.take_parsed(name, "a number", |it| it.parse().ok())
 }

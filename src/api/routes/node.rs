@@ -108,6 +108,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
             older_policies,
         }),
         deciders: Some(Deciders::read(&*view.archive)?),
+        backup: status.backup,
         has_drafts: backend.drafting().is_used(),
         restore_is_pending: core.incarnation != status.incarnation,
     };

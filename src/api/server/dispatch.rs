@@ -28,9 +28,9 @@ const REQUEST_ID_BYTES_MAX: usize = 64;
 const REPLAYED: HeaderName = HeaderName::from_static("idempotent-replayed");
 /// The timeout of an operation that reads the whole state.
 const WHOLE_STATE_TIMEOUT: Duration = Duration::from_secs(600);
-/// Routes that monitoring, load balancers and health checks request every few seconds. Their successful requests are
+/// Routes that monitoring, health checks and continuous backups request every few seconds. Their successful requests are
 /// only logged at the level `debug`.
-const PROBES: [&str; 5] = ["/health", "/livez", "/metrics", "/readyz", "/status"];
+const PROBES: [&str; 7] = ["/health", "/livez", "/metrics", "/readyz", "/status", "/cluster/log", "/cluster/backups"];
 /// The label `route` in the metrics of requests that match no route.
 const NO_ROUTE: &str = "none";
 

@@ -309,6 +309,7 @@ async fn administrator_operations_refuse_other_callers() {
         ("GET", "/cluster/settings"),
         ("GET", "/cluster/snapshot"),
         ("GET", "/cluster/snapshot/stream"),
+        ("GET", "/cluster/log?after=1"),
         ("GET", "/cluster/drafts"),
         ("GET", "/cluster/drafts/deletions"),
         ("POST", "/cluster/backups"),

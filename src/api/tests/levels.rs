@@ -26,6 +26,7 @@ const AT_EVERY_LEVEL: [&str; 23] = [
     "GET /committee",
     "GET /erasures",
     "GET /cluster/settings",
+    "GET /cluster/log",
     "GET /cluster/snapshot",
     "GET /cluster/snapshot/stream",
     "GET /cluster/drafts",

@@ -10,6 +10,7 @@ use aegis_client::Client;
 use aegis_client::readings::PATIENCE;
 use aegis_config::SettingsReport;
 use aegis_crypto::Digest;
+use aegis_offline::folder::split_address;
 use aegis_offline::{BackupPart, is_backup, read_part};
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
@@ -63,6 +64,17 @@ impl ClusterSettings {
             nodes: nodes.into_values().collect(),
             marks: marks(status),
         }
+    }
+
+    /// Returns the names from `--also-named`, which all nodes have in their certificates beside their own.
+    pub(crate) fn shared_names(&self) -> Vec<String> {
+        let is_own = |name: &str| {
+            self.members.iter().any(|it| split_address(&it.api_address).is_some_and(|(host, _)| host == name))
+        };
+        let is_shared = |name: &&String| {
+            *name != "localhost" && !is_own(name) && self.nodes.iter().all(|it| it.host_names.contains(name))
+        };
+        self.nodes.iter().take(1).flat_map(|it| &it.host_names).filter(is_shared).cloned().collect()
     }
 
     /// Returns the numbers of the members whose settings are missing.

@@ -49,6 +49,7 @@ impl From<FolderError> for Failure {
             FolderError::UnknownHost { .. } => {
                 Self::new(Exit::Usage, error).advise("pass the node's host name or IP address with --host")
             }
+            FolderError::Layout(_) | FolderError::NoPorts(_) => Self::new(Exit::Usage, error),
             FolderError::HalfMade { left, source } => Self::from(*source).advise(left),
             FolderError::Secret(_) | FolderError::Other(_) => Self::failed(error),
         }

@@ -2,9 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-/// The extension of a backup that is one file.
-pub(super) const ONE_FILE: &str = "aegis";
-pub(super) const SNAPSHOT: &str = "snapshot";
+use aegis_offline::SNAPSHOT;
+
 pub(super) const SETTINGS_ENDING: &str = "settings.json";
 
 /// Returns the path of the file with the drafts that are saved together with a snapshot.

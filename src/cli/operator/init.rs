@@ -10,14 +10,14 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_ledger::{AgentId, RuleSet};
 use aegis_offline::folder::{
-    Charter, ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address,
+    Charter, ClusterFolder, ClusterSize, DEFAULT_PORT, NodeJob, NodePlan, NodeSeating, SEAT_KEY, StoreFolder,
+    check_one_for_each, plan_nodes,
 };
 use clap::Args;
 use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::operator::machines::is_staged;
-use crate::operator::machines::node_options::check_one_for_each;
 use crate::operator::machines::own_keys::OwnKeysArgs;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::taken_settings::Succession;
@@ -30,9 +30,7 @@ use crate::terminal::options::rule_set;
 /// one dishonest member.
 const VOTERS_WITH_WITNESS: u64 = 3;
 /// The largest number of nodes of a new cluster.
-const NODES_MAX: u64 = 31;
 const DEFAULT_DIR: &str = "data";
-const DEFAULT_PORT: u16 = 8003;
 
 #[derive(Debug, Default, Args)]
 #[command(group = clap::ArgGroup::new("existing").args(["add_node", "rebuild"]).multiple(true))]
@@ -156,8 +154,8 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
 }
 
 fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
-    let size = Size { voters: args.nodes, witnesses: args.witnesses_of_new() };
-    let mut plan = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?;
+    let size = ClusterSize { voters: args.nodes, witnesses: args.witnesses_of_new() };
+    let mut plan = plan_nodes(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?;
     if args.public {
         plan = plan.into_iter().map(NodePlan::public).collect();
     }
@@ -375,9 +373,9 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     }
     let seats = genesis.seats();
     let others = u64::try_from(seats.len()).unwrap_or(u64::MAX).saturating_sub(args.nodes);
-    let size = Size { voters: args.nodes, witnesses: args.witnesses.unwrap_or(others) };
+    let size = ClusterSize { voters: args.nodes, witnesses: args.witnesses.unwrap_or(others) };
     let old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
-    let mut plan: Vec<_> = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?
+    let mut plan: Vec<_> = plan_nodes(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?
         .into_iter()
         .map(|node| NodePlan {
             seating: if seats.iter().any(|seat| seat.name.as_str() == node.name()) {
@@ -420,96 +418,4 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     }
     settings.show(context);
     Ok(())
-}
-
-/// The number of nodes of each kind. Voting nodes have the lower ids.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Size {
-    pub(crate) voters: u64,
-    pub(crate) witnesses: u64,
-}
-
-/// Plans the nodes of a cluster. `hosts` has one host for all nodes, or one for each.
-pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePlan>, Failure> {
-    let nodes = size.voters.saturating_add(size.witnesses);
-    if nodes > NODES_MAX {
-        return Err(Failure::say(
-            Exit::Usage,
-            format_args!("{nodes} nodes are too many: a new cluster has at most {NODES_MAX}"),
-        ));
-    }
-    let given = u64::try_from(hosts.len()).unwrap_or(u64::MAX);
-    if given != 1 && given != nodes {
-        let or = if given == size.voters { ", or leave the witnesses out with --witnesses 0" } else { "" };
-        return Err(Failure::say(
-            Exit::Usage,
-            format_args!("there are {nodes} nodes and {given} hosts; give one --host, or one for each node{or}"),
-        ));
-    }
-    let mut plan: Vec<NodePlan> = Vec::new();
-    for (id, host) in (1..=nodes).zip(hosts.iter().cycle()) {
-        let before = plan.iter().filter(|node| node.host == *host).count();
-        let number = u64::try_from(before).unwrap_or(u64::MAX).saturating_add(1);
-        let ports = Ports::of(port, number).ok_or_else(|| no_ports(port))?;
-        plan.push(NodePlan { job: NodeJob::of_founder(id, size.voters), ..NodePlan::new(id, host, ports) });
-    }
-
-    Ok(plan)
-}
-
-/// Returns the API port of the first node on a machine of a cluster with these addresses.
-pub(crate) fn first_port<'a>(addresses: impl Iterator<Item = &'a String>) -> u16 {
-    let ports = addresses.filter_map(|address| Some(split_address(address)?.1));
-    ports.min().unwrap_or(DEFAULT_PORT)
-}
-
-fn no_ports(base: u16) -> Failure {
-    Failure::say(Exit::Usage, format_args!("there are not enough ports above {base}; choose a lower --port"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const fn voters(voters: u64) -> Size {
-        Size { voters, witnesses: 0 }
-    }
-
-    #[test]
-    fn the_default_number_of_witnesses_depends_on_the_voters() {
-        let size = Size { voters: 3, witnesses: 1 };
-        let plan = plan(size, &hosts(&["a", "a", "a", "b"]), 8003).unwrap();
-        let witnesses: Vec<_> = plan.iter().map(|node| node.is_witness()).collect();
-        assert_eq!(witnesses, [false, false, false, true]);
-        assert_eq!(plan[3].api_address(), "b:8003");
-    }
-
-    fn hosts(hosts: &[&str]) -> Vec<String> {
-        hosts.iter().map(|host| (*host).to_owned()).collect()
-    }
-
-    #[test]
-    fn nodes_on_one_host_get_different_ports() {
-        let plan = plan(voters(3), &hosts(&["127.0.0.1"]), 8003).unwrap();
-        let ports: Vec<_> = plan.iter().map(|node| (node.ports.api, node.ports.peers, node.ports.events)).collect();
-        assert_eq!(ports, [(8003, 8004, 8006), (8013, 8014, 8016), (8023, 8024, 8026)]);
-    }
-
-    #[test]
-    fn nodes_on_different_hosts_get_the_same_ports() {
-        let plan = plan(voters(3), &hosts(&["a", "b", "a"]), 8003).unwrap();
-        let apis: Vec<_> = plan.iter().map(NodePlan::api_address).collect();
-        assert_eq!(apis, ["a:8003", "b:8003", "a:8013"]);
-    }
-
-    #[test]
-    fn an_impossible_plan_is_a_usage_error() {
-        for (hosts, port) in [(hosts(&["a", "b"]), 8003), (hosts(&["a"]), 65_520)] {
-            let refused = plan(voters(3), &hosts, port).unwrap_err();
-            assert_eq!(refused.exit(), Exit::Usage);
-        }
-        let size = Size { voters: 31, witnesses: 1 };
-        let refused = plan(size, &hosts(&["a"]), 8003).unwrap_err();
-        assert_eq!(refused.exit(), Exit::Usage);
-    }
 }

@@ -2,8 +2,9 @@
 //!
 //! Neither step uses a port of a node. Whoever reached it first could give the node another cluster, or answer in its place.
 
-pub(crate) mod node_options;
 pub(crate) mod own_keys;
+mod runner;
+pub(crate) mod signs;
 pub(crate) mod survey;
 pub(crate) mod through;
 
@@ -53,9 +54,9 @@ impl<'a> Machines<'a> {
         through: &str,
         nodes: Vec<(u64, Vec<String>)>,
     ) -> Result<Self, Failure> {
-        let remotes = nodes.iter().map(|(_, hosts)| RemoteFolder::new(through, &hosts[0]));
+        let remotes = nodes.iter().map(|(_, hosts)| RemoteFolder::new(context, through, &hosts[0]));
         let remotes = remotes.collect::<Result<Vec<_>, _>>()?;
-        let found = require_all(context, &remotes, |remote, patience| remote.ask("keys", patience))?;
+        let found = require_all(context, &remotes, |remote| remote.ask("keys"))?;
         let all = nodes.into_iter().zip(remotes).zip(found);
         let all = all.map(|(((id, hosts), remote), keys)| Machine { id, hosts, keys, certificate: None, remote });
         let machines = Self { folder, all: all.collect() };
@@ -72,8 +73,9 @@ impl<'a> Machines<'a> {
     pub(super) fn deliver(&mut self, certificates: Certificates<'_>) -> Result<(), Failure> {
         let authorities = self.folder.authorities()?;
         let failures = self.all.iter_mut().filter_map(|it| it.deliver(self.folder, &authorities, certificates).err());
-        let failures = failures.map(|it| it.advise("run this command again; it delivers what is missing"));
-        failures.reduce(|all, next| all.noting(&next.to_string())).map_or(Ok(()), Err)
+        let mut failures = Vec::from_iter(failures).into_iter();
+        let last = failures.next_back().map(|it| it.advise("run this command again; it delivers what is missing"));
+        last.map_or(Ok(()), |last| Err(failures.fold(last, |all, other| all.noting(&other.to_string()))))
     }
 }
 

@@ -8,6 +8,7 @@ use std::time::SystemTime;
 use aegis_answers::cluster::NodeNumber;
 use aegis_config::{Config, Inheritance, SettingsReport};
 use aegis_crypto::Digest;
+use aegis_offline::decision::NodeFacts;
 use aegis_offline::folder::{Authorities, NodeJob, Register};
 use aegis_offline::{SnapshotSummary, is_backup};
 
@@ -16,13 +17,6 @@ use crate::operator::backup_paths::{SETTINGS_ENDING, settings_file};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
-/// The facts about a node that a snapshot lacks.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct NodeFacts {
-    pub(crate) job_without_vote: Option<NodeJob>,
-    pub(crate) zone: Option<String>,
-}
-
 /// Sources are added in the order of their importance.
 #[derive(Debug, Default)]
 pub(crate) struct OldNodes {
@@ -30,6 +24,8 @@ pub(crate) struct OldNodes {
     pub(crate) facts: BTreeMap<u64, NodeFacts>,
     /// The members that had not reported their settings, although others had.
     pub(crate) unreported: Vec<NodeNumber>,
+    /// The further names in the certificates of the nodes, as the newest source has them.
+    pub(crate) names: Vec<String>,
     /// The highest number of restores that a source reports.
     pub(crate) restores: u64,
     /// The digests of the authorities that the nodes of the newest source trusted.
@@ -169,6 +165,7 @@ impl OldNodes {
         let is_newer = self.authorities.as_ref().is_none_or(|(index, _)| *index < cluster.index);
         if let Some(trusted) = cluster.authorities().filter(|_| is_newer) {
             self.authorities = Some((cluster.index, trusted));
+            self.names = cluster.shared_names();
         }
         if self.settings.deciding().is_empty() && !cluster.nodes.is_empty() {
             self.unreported = cluster.unreported();

@@ -2,26 +2,26 @@
 
 mod backup;
 mod cluster;
-mod confirmed;
+pub(super) mod decryption;
 mod from_nodes;
+mod history;
 pub(crate) mod in_place;
 mod inventory;
-mod named;
+mod needs;
 mod old_data;
 mod planned;
+mod refusal;
 mod report;
 mod scratch;
-mod seats;
 mod site;
 mod sources;
-mod successors;
 mod survey;
 mod survivor;
-mod working;
 
 use std::path::PathBuf;
 
 use aegis_files::secret;
+use aegis_offline::decision::NodeChoice;
 use aegis_offline::folder::ClusterFolder;
 use clap::Args;
 
@@ -29,13 +29,14 @@ use crate::connection::context::Context;
 use crate::operator::machines::own_keys::OwnKeysArgs;
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::failure::{Exit, Failure};
+use history::{HistoryReader, MomentArgs, ReplayedHistory};
 use inventory::{Extent, Inventory};
 use scratch::ScratchFolder;
 use sources::{RestoreSources, SourceArgs};
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
-    /// The file from `aegis snapshot save`, or the folder of a stopped node
+    /// The file from `aegis snapshot save`, the folder of `aegis snapshot follow`, or the folder of a stopped node
     #[arg(required_unless_present_any = ["survivor", "from_nodes"])]
     backup: Option<PathBuf>,
     /// Restore from the data of this stopped node: its number, or with --through its host
@@ -57,6 +58,8 @@ pub(crate) struct RestoreArgs {
     #[arg(long, value_name = "DIR")]
     operator: Option<PathBuf>,
     #[command(flatten)]
+    moment: MomentArgs,
+    #[command(flatten)]
     new: NewNodes,
     #[command(flatten)]
     sources: SourceArgs,
@@ -64,6 +67,9 @@ pub(crate) struct RestoreArgs {
     kept: KeptNodes,
     #[command(flatten)]
     own: OwnKeysArgs,
+    /// A program that decrypts each file, such as `-- age -d -i key.txt`
+    #[arg(last = true, value_name = "PROGRAM", conflicts_with = "plan")]
+    program: Vec<String>,
 }
 
 impl RestoreArgs {
@@ -73,7 +79,7 @@ impl RestoreArgs {
 }
 
 /// The options for nodes whose files are created anew.
-#[derive(Debug, Default, Args)]
+#[derive(Debug, Args)]
 #[group(conflicts_with = "plan")]
 struct NewNodes {
     /// The host of each node, if some differ from those in the backup; repeat the option for each
@@ -104,6 +110,20 @@ struct NewNodes {
     settings_from: Vec<PathBuf>,
 }
 
+impl NewNodes {
+    fn choice(&self) -> NodeChoice<'_> {
+        let Self { hosts, zones, .. } = self;
+        NodeChoice {
+            hosts,
+            nodes: self.nodes,
+            witnesses: self.witnesses,
+            standbys: self.standbys,
+            zones,
+            port: self.port,
+        }
+    }
+}
+
 /// The options for nodes that this machine cannot reach.
 #[derive(Debug, Args)]
 struct KeptNodes {
@@ -127,17 +147,17 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     let genesis = folder.read_genesis()?;
     let cluster = genesis.cluster_id();
     let scratch = ScratchFolder::inside(args.kept.plan.as_deref().map_or(folder.dir(), secret::parent));
-    let mut inventory = Inventory::new(scratch, Some(genesis.clone()));
+    let mut inventory = Inventory::new(scratch, Some(genesis.clone()), &args.program);
     let old = || OldNodes::named(&args.new.settings_from, cluster);
     if args.from_nodes {
         let sources = from_nodes::sources(context, args, (&folder, &genesis), inventory, old()?)?;
         return cluster::run(context, args, (&folder, &genesis), sources);
     }
-    let (backup, survivor) = match &args.backup {
-        Some(path) => (inventory.open(&mut context.console, path)?, None),
+    let ((backup, history), survivor) = match &args.backup {
+        Some(path) => (HistoryReader::read(context, args, (&folder, &genesis), &mut inventory, path)?, None),
         None => {
             let found = survivor::find(context, args, (&folder, cluster), &mut inventory)?;
-            (inventory.fetch(&mut context.console, &found, Extent::WithLog)?, Some(found))
+            ((inventory.fetch(&mut context.console, &found, Extent::WithLog)?, ReplayedHistory::default()), Some(found))
         }
     };
     if backup.summary.cluster_id != cluster {
@@ -151,6 +171,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     let old = old()?;
     let mut sources = RestoreSources::new(&mut context.console, inventory, backup, &args.sources, old)?;
     sources.survivor = survivor;
+    sources.add_history(history)?;
     if !args.sources.only_backup {
         sources.add_backups(&mut context.console)?;
     }

@@ -109,7 +109,7 @@ pub(super) struct AnsweringNodes {
     /// The endpoints that have refused a token.
     pub(super) refusing: BTreeSet<String>,
     /// A client with the token that has read the statuses, and the token's file.
-    access: Option<(Client, PathBuf)>,
+    pub(super) access: Option<(Client, PathBuf)>,
 }
 
 /// Asks the nodes at `--endpoint`, at the addresses of the voters in the register, and at `further` endpoints.

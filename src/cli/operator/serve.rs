@@ -11,6 +11,7 @@ use aegis_offline::folder::NodeFolder;
 use clap::{Args, Parser};
 use futures::future::OptionFuture;
 use sd_notify::NotifyState;
+use tokio::signal::unix::{SignalKind, signal};
 
 use crate::connection::context::{Context, Global};
 use crate::connection::node_files::load_config;
@@ -91,6 +92,8 @@ fn tell_systemd() {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Failure> {
+    // A reload must not end a node that waits or starts. The handler stays installed when its listener is dropped.
+    block_on(async { signal(SignalKind::hangup()).map(drop).map_err(Failure::context("cannot listen for signals")) })?;
     if args.wait
         && let Some(old) =
             NodeFolder::at(secret::parent(&args.config)).abandon(args.abandon).map_err(Failure::failed)?

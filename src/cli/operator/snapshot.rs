@@ -2,12 +2,14 @@
 
 mod files;
 mod filter;
+mod folder_status;
+mod follow;
 mod lists;
 mod one_file;
 mod output;
 mod receiving;
 mod rotation;
-mod save;
+pub(super) mod save;
 mod source;
 mod upload;
 
@@ -27,9 +29,13 @@ pub(crate) enum SnapshotCommand {
     /// The backup has every write that was acknowledged before the command began. If no node has a leader, the command
     /// fails. With --stale, or if only one endpoint is named, it then warns and saves a node's own state.
     Save(save::SaveArgs),
+    /// Keep saving every write within seconds, until Ctrl-C; needs a token for the role `operator`
+    ///
+    /// The command saves a full backup, and then the log in small files. `aegis restore` can return to any moment that they cover.
+    Follow(follow::FollowArgs),
     /// Check every byte of a backup and show what it contains
     Status {
-        /// The backup or snapshot
+        /// The backup or snapshot, or a folder of backups
         file: PathBuf,
     },
     /// Create the nodes' data folders from a backup, on machines that `aegis restore` cannot reach
@@ -39,6 +45,8 @@ pub(crate) enum SnapshotCommand {
 pub(crate) async fn run(context: &mut Context<'_>, command: &SnapshotCommand) -> Result<(), Failure> {
     match command {
         SnapshotCommand::Save(args) => save::run(context, args).await,
+        SnapshotCommand::Follow(args) => follow::run(context, args).await,
+        SnapshotCommand::Status { file } if file.is_dir() => folder_status::run(context, file),
         SnapshotCommand::Status { file } => {
             let summary = context.console.counting("checking:", |progress| snapshot_summary(file, progress))?;
             show(context, file, &summary)

@@ -6,7 +6,7 @@ use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
 use aegis_answers::RemedyCommand;
-use aegis_answers::cluster::{KeptBack, LevelStatus, Member};
+use aegis_answers::cluster::{BackupStatus, KeptBack, LevelStatus, Member};
 use aegis_answers::committee::CommitteeStatus;
 use aegis_answers::node::{Alarm, ClusterStatus};
 use aegis_client::Client;
@@ -118,6 +118,12 @@ fn render(status: &ClusterStatus) -> String {
     };
     if status.disk_encryption.is_some() {
         text.push_str(&format!("disk       {encryption}\n"));
+    }
+    if let Some(BackupStatus { saved_at, lag_s, .. }) = &status.backup {
+        let full =
+            saved_at.map_or("no full backup".to_owned(), |at| format!("last full backup at {}", local(at.timestamp())));
+        let loss = lag_s.map(|lag_s| format!("; losing all machines would cost {lag_s} s of writes"));
+        text.push_str(&format!("backup     {full}{}\n", loss.unwrap_or_default()));
     }
     for alarm in &status.alarms {
         writeln!(text, "ALARM      {}: {}", plain(&alarm.code), plain(&alarm.detail))

@@ -112,8 +112,21 @@ impl Client {
         self.download(&cluster::DRAFT_DELETIONS.target()).await
     }
 
+    /// Downloads the committed entries after `after`, up to `until` at most, as a log file.
+    pub async fn log_file(&self, after: u64, until: u64) -> Result<AnswerStream, ClientError> {
+        self.download(&cluster::LOG.target().with("after", after).with("until", until)).await
+    }
+
     /// Tells the node that answers that a snapshot is checked and stored.
     pub async fn report_backup(&self) -> Result<NodeAnswer, ClientError> {
-        self.post(cluster::REPORT_BACKUP.template(), &json!({})).await
+        self.send_backup_report(cluster::BackupReport::default()).await
+    }
+
+    /// Tells the node that answers how far the backups reach.
+    pub async fn send_backup_report(&self, report: cluster::BackupReport) -> Result<NodeAnswer, ClientError> {
+        let numbers = [("incarnation", report.incarnation), ("index", report.index), ("received", report.received)];
+        let query = String::from_iter(numbers.iter().filter_map(|(name, it)| Some(format!("&{name}={}", (*it)?))));
+        let path = format!("{}?kind={}{query}", cluster::REPORT_BACKUP.template(), report.kind.as_str());
+        self.post(&path, &json!({})).await
     }
 }

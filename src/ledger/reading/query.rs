@@ -101,7 +101,7 @@ pub use governance::{
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
-pub use log::{AuditVerdict, audit, verify_audit};
+pub use log::{AuditVerdict, audit, audit_entries_until, verify_audit};
 pub use meeting_steps::{ItemObstacle, ItemStep, ItemSteps, item_steps};
 pub use members::{invited_voters, voting_members};
 pub use named::named_proposals;

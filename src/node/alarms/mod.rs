@@ -29,6 +29,7 @@ use self::raised::RaisedAlarms;
 pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
+use super::backup_progress::BackupProgress;
 use super::comparison::{Comparisons, Fork};
 use super::drafts;
 use super::leaderless::{leader, left_raft};
@@ -59,6 +60,7 @@ pub(super) struct NodeAlarms {
     validators: ValidatorLinks,
     key_files: SeatKeyFiles,
     peers: Peers,
+    backups: Arc<BackupProgress>,
     cleaning: CleaningFailure,
     /// The alarms about files beside the store.
     of_files: OutsideValue<Vec<Alarm>>,
@@ -87,6 +89,7 @@ impl NodeAlarms {
             validators: replica.validators.clone(),
             key_files: SeatKeyFiles::of(&config),
             peers: replica.peers.clone(),
+            backups: Arc::clone(&replica.backups),
             cleaning: replica.cleaning.clone(),
             of_files: OutsideValue::new(move || changes.alarm().into_iter().chain(old_data.alarms(&config)).collect()),
             raised: Mutex::default(),
@@ -127,6 +130,7 @@ impl NodeAlarms {
         alarms.extend(links::unresolved_names(&self.peers));
         alarms.extend(snapshots::alarms(self.raft.status()));
         alarms.extend(self.comparisons.alarms());
+        alarms.extend(self.backups.alarm());
         alarms.extend(drafts::alarms(&self.drafting));
         let now = LedgerTime(SystemClock.now_ms());
         // The errors can be ignored here, since a node stops if its store cannot be read.

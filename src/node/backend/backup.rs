@@ -1,4 +1,4 @@
-//! Sends a snapshot to an operator: directly from a view of the tables, or from a file if its length is needed first.
+//! Sends the log or a snapshot to an operator. A snapshot comes from a view of the tables, or from a file if its length is needed first.
 
 use std::io::{self, BufWriter, Read, Write};
 use std::sync::Arc;
@@ -17,12 +17,15 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use super::retry::BUSY_RETRY;
 use crate::observe::metrics::snapshot_written;
 use crate::observe::targets;
+use crate::stopped::{LOG_FILE_BYTES, LogFile};
 
 /// The most bytes that are read from the file at once.
 const PIECE_BYTES_MAX: u64 = 256 << 10;
 /// The most snapshots that are sent from views at the same time. Each goes at the pace of its client, so one slow client
 /// must not block the next backup.
 const LIVE_MAX: usize = 2;
+/// The most log files that are read at the same time.
+const LOG_FILES_MAX: usize = 2;
 /// The most pieces of a snapshot that wait for the client.
 const PIECES_WAITING_MAX: usize = 4;
 /// A request fails if the file of its snapshot does not grow for this long.
@@ -33,11 +36,30 @@ pub(super) struct Backups {
     /// Allows one file at a time, since each reads the whole state.
     files: Arc<Semaphore>,
     live: Arc<Semaphore>,
+    logs: Arc<Semaphore>,
 }
 
 impl Backups {
     pub(super) fn new(store: Store) -> Self {
-        Self { store, files: Arc::new(Semaphore::new(1)), live: Arc::new(Semaphore::new(LIVE_MAX)) }
+        let permits = |count| Arc::new(Semaphore::new(count));
+        Self { store, files: permits(1), live: permits(LIVE_MAX), logs: permits(LOG_FILES_MAX) }
+    }
+
+    /// Returns `None` if the entry after `after` was purged.
+    pub(super) async fn log_file(&self, after: u64, until: u64) -> Result<Option<Bytes>, SnapshotError> {
+        let (permit, store) = (permit(&self.logs)?, self.store.clone());
+        let read = move || -> anyhow::Result<_> {
+            let (_permit, view) = (permit, store.view());
+            // Only applied entries are known to be committed.
+            let last = view.applied()?.map_or(0, |it| it.index).min(until);
+            let records = if after < last { store.read_log(after + 1..last + 1, LOG_FILE_BYTES)? } else { Vec::new() };
+            if after < last && records.first().is_none_or(|it| it.index != after + 1) {
+                return Ok(None);
+            }
+            Ok(Some(LogFile::of(&view, after, records)?.encode().0.into()))
+        };
+        let read = tokio::task::spawn_blocking(read).await.map_err(failed)?;
+        read.map_err(|error| SnapshotError::Failed { reason: format!("{error:#}") })
     }
 
     pub(super) async fn snapshot(&self) -> Result<SnapshotStream, SnapshotError> {

@@ -17,8 +17,8 @@ use aegis_answers::cluster::{
 };
 use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
-    AgentChanges, Backend, ChangeError, Consistency, Contradiction, Credential, LedgerView, LiveSnapshot, NodeStatus,
-    ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    AgentChanges, Backend, BackupReport, ChangeError, Consistency, Contradiction, Credential, LedgerView, LiveSnapshot,
+    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_crypto::{SeatNo, Signatures};
 use aegis_drafting::Drafting;
@@ -36,6 +36,7 @@ use self::members::MemberDirectory;
 use self::retry::LEADER_RETRY;
 pub(super) use self::writes::Writes;
 use super::alarms::{NodeAlarms, OldData};
+use super::backup_progress::BackupProgress;
 use super::comparison::{Comparisons, Fork};
 use super::connections::Connections;
 use super::leaderless::leader;
@@ -74,6 +75,7 @@ pub(super) struct NodeBackend {
     members: MemberDirectory,
     alarms: NodeAlarms,
     backups: Backups,
+    backup_progress: Arc<BackupProgress>,
     endpoint: Arc<Endpoint>,
     peers: Peers,
     successions: Arc<Successions>,
@@ -118,6 +120,7 @@ impl NodeBackend {
             members: MemberDirectory { witnesses: parts.witnesses, reports: Arc::clone(&cluster.reports) },
             alarms: NodeAlarms::new(setup, replica, Arc::clone(&cluster.reports), parts.old_data),
             backups: Backups::new(replica.store.clone()),
+            backup_progress: Arc::clone(&replica.backups),
         }
     }
 
@@ -227,6 +230,7 @@ impl Backend for NodeBackend {
             free_bytes: self.store.space().map_or(0, |space| space.free_bytes),
             disk_encryption: self.disk_encryption,
             alarms: self.alarms.current(),
+            backup: self.backup_progress.status(),
             is_contradicted: matches!(self.comparisons.fork(&self.raft), Some(Fork::Quorum | Fork::Tables)),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             level: self.levels.standing(),
@@ -408,6 +412,14 @@ impl Backend for NodeBackend {
 
     fn live_snapshot(&self) -> Result<LiveSnapshot, SnapshotError> {
         self.backups.live_snapshot()
+    }
+
+    fn log_file(&self, after: u64, until: u64) -> BoxFuture<'_, Result<Option<Bytes>, SnapshotError>> {
+        self.backups.log_file(after, until).boxed()
+    }
+
+    fn report_backup(&self, report: BackupReport) {
+        self.backup_progress.report(report, self.applied_index().0);
     }
 
     fn liveness(&self) -> Vec<HealthPart> {

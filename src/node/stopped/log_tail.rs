@@ -1,35 +1,49 @@
 //! Applies the entries that a stopped node has in its log, but not in its tables. They may have been acknowledged.
 
-use aegis_ledger::{Archive, Command, Entry, Genesis, Ledger, LedgerTime, Level, LogIndex};
-use aegis_raft::{CommittedEntry, Overlay, PendingChanges, ReplayedLog, replay_log};
-use aegis_storage::{Applied, StoreView};
+use aegis_ledger::{Archive, Genesis};
+use aegis_raft::{LogCursor, Overlay, PendingChanges};
+use aegis_storage::{Applied, LogRecord, StoreView};
 use anyhow::Result;
+
+use super::replay::ReplayedLedger;
 
 /// The effect of the log's tail, in memory.
 pub struct LogTail<'v> {
     view: &'v StoreView,
     changes: PendingChanges,
-    pub reached: ReplayedLog,
+    pub reached: LogCursor,
 }
 
 impl<'v> LogTail<'v> {
-    /// Without the genesis document of the folder's cluster, no command is applied.
+    /// Stops before an entry that cannot be read. Without the genesis document of the folder's cluster, no command can.
     pub fn apply(view: &'v StoreView, applied: &Applied, last_index: u64, genesis: Option<&Genesis>) -> Result<Self> {
-        let genesis = genesis.filter(|it| it.cluster_id() == view.identity().cluster_id && last_index > applied.index);
-        let mut ledger = genesis.map(|genesis| Ledger::load(view, genesis)).transpose()?;
-        let (mut changes, mut failure) = (PendingChanges::default(), None);
-        let mut apply = |logged: CommittedEntry| {
-            let (ledger, entry) = (ledger.as_mut()?, Entry::decode(&logged.payload).ok()?);
-            if matches!(entry.command, Command::RaiseLevel { to } if to > Level::LATEST) {
-                return None;
-            }
-            let (index, stamp) = (LogIndex(logged.position.index), LedgerTime(logged.stamp_ms));
-            let applied = ledger.apply(&Overlay { base: view, pending: &changes }, index, stamp, entry);
-            changes.extend(applied.map_err(|error| failure = Some(error)).ok()?.changes);
-            Some(())
+        let mut tail = Self { view, changes: PendingChanges::default(), reached: LogCursor::at(applied)? };
+        if last_index > applied.index {
+            let genesis = genesis.filter(|it| it.cluster_id() == view.identity().cluster_id);
+            let mut ledger = genesis.map(|genesis| ReplayedLedger::load(view, genesis)).transpose()?;
+            let mut is_applied = Ok(true);
+            view.visit_log(applied.index + 1..last_index + 1, |record| {
+                is_applied = tail.take(ledger.as_mut(), record);
+                matches!(is_applied, Ok(true))
+            })?;
+            is_applied?;
+        }
+        Ok(tail)
+    }
+
+    fn take(&mut self, ledger: Option<&mut ReplayedLedger>, record: LogRecord) -> Result<bool> {
+        let Ok(entry) = self.reached.read(record) else {
+            return Ok(false);
         };
-        let reached = replay_log(view, applied, last_index, |logged| apply(logged).is_some())?;
-        failure.map_or(Ok(Self { view, changes, reached }), |error| Err(error.into()))
+        if let Some(command) = &entry.command {
+            let applied = ledger.map(|ledger| ledger.apply(&self.tables(), command)).transpose()?;
+            let Some(changes) = applied.flatten() else {
+                return Ok(false);
+            };
+            self.changes.extend(changes);
+        }
+        self.reached.advance(entry.unconfirmed());
+        Ok(true)
     }
 
     pub fn tables(&self) -> impl Archive {

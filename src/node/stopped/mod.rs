@@ -1,6 +1,8 @@
 //! The data that no running node has open: that of a stopped node, and what a restore or a replacement has moved aside.
 
+mod log_file;
 mod log_tail;
+mod replay;
 mod writes;
 
 use std::path::{Path, PathBuf};
@@ -11,7 +13,9 @@ use aegis_files::secret;
 use aegis_ledger::{Archive, AuditEntry, Genesis, Record as _, key, query};
 use aegis_storage::{Applied, CheckedFolder, StoreOptions, StoreView, replaced_folders};
 use anyhow::{Context as _, Result, ensure};
+pub use log_file::{LOG_FILE_BYTES, LOG_FILE_BYTES_MAX, LogFile};
 pub use log_tail::LogTail;
+pub use replay::LogReplay;
 pub use writes::{OWN_HISTORY, RESTORE_ENTRIES_MAX, is_write};
 
 pub const STORE: &str = "store";
@@ -33,7 +37,7 @@ pub fn read<T>(dir: &Path, work: impl FnOnce(&StoreView, &Applied, u64) -> Resul
 pub(crate) fn count_missing_writes(dir: &Path, genesis: &Genesis, tables: &dyn Archive) -> Result<u64> {
     read(dir, |view, applied, last_index| {
         let tail = LogTail::apply(view, applied, last_index, Some(genesis))?;
-        let reached = tail.reached.applied.index;
+        let reached = tail.reached.index();
         ensure!(reached >= last_index, "entry {} of its log cannot be applied", reached + 1);
         let (own, mut count) = (tail.tables(), 0);
         for key in (0..query::core(&own)?.audit_entries).rev().map(key::number) {

@@ -17,6 +17,11 @@ pub enum FolderError {
     Occupied(PathBuf),
     #[error("{} has no record of the address of node {node}", dir.display())]
     UnknownHost { dir: PathBuf, node: u64 },
+    /// The options do not fit the number of nodes.
+    #[error("{0}")]
+    Layout(String),
+    #[error("there are not enough ports above {0}; choose a lower --port")]
+    NoPorts(u16),
     /// After the error `source`, the new files could not be removed.
     #[error("{left}")]
     HalfMade { left: HalfMadeFolder, source: Box<Self> },

@@ -18,6 +18,7 @@ mod tables;
 #[cfg(test)]
 mod tests;
 mod typed;
+mod undone;
 
 use std::collections::BTreeSet;
 
@@ -28,6 +29,7 @@ pub(super) use cancellations::cancellations;
 pub(super) use newer::NewerData;
 pub(super) use rights::without_group;
 pub(super) use typed::typed;
+pub use undone::UndoneWrites;
 
 /// A right that was revoked, or a rule that was made stricter, after the snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,11 +68,14 @@ pub(super) struct LaterChanges {
 }
 
 impl LaterChanges {
+    fn repeated(&self) -> impl Iterator<Item = &String> {
+        self.endings.iter().map(|it| &it.what).chain(self.rows.iter().map(|it| &it.what))
+    }
+
     /// Adds the changes that further data shows. They may contradict the present ones, so only those are repeated that
     /// nobody can take back. The others are named.
     pub(super) fn add(&mut self, other: Self) {
-        let repeated = self.endings.iter().map(|it| &it.what).chain(self.rows.iter().map(|it| &it.what));
-        let mut known = BTreeSet::from_iter(repeated.chain(&self.left).cloned());
+        let mut known = BTreeSet::from_iter(self.repeated().chain(&self.left).cloned());
         let mut named = Vec::from_iter(other.rows.into_iter().map(|it| it.what).chain(other.left));
         for ending in other.endings.into_iter().filter(|it| !known.contains(&it.what)) {
             match &ending.command {

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::SecretKey;
 use aegis_ledger::{Genesis, LearnerRecord};
 
+use super::UndoneWrites;
 use crate::members::SavedMember;
 
 /// Everything from which a restore makes the new incarnation.
@@ -17,6 +18,7 @@ pub struct RestoreInput<'a> {
     /// The oldest comes first.
     pub newer: &'a [NewerSource],
     pub unbelieved: &'a [UnbelievedSource],
+    pub undone: &'a UndoneWrites,
     /// The roles of the new nodes without a vote.
     pub roles: &'a [(u64, LearnerRecord)],
     /// The folders that may have lists of erased texts and of deleted drafts.

@@ -109,6 +109,7 @@ impl LaterHistory {
         (later.result.lost_decisions, later.result.lost_writes) =
             (later.losses.decisions(), later.losses.named_writes());
         later.result.lost.clone_from(&later.losses.counts);
+        later.result.not_repeated = input.undone.spare(&mut later.changes);
         let endings = cancellations(&undecided, &later.changes.cancelled, &later.erased);
         later.changes.endings.extend(endings);
         later.result.erasures_known_until = erasures_until.rfc3339().to_string();

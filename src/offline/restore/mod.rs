@@ -4,6 +4,7 @@
 //! creates each folder from the snapshot and this plan, on one machine or on each node's own.
 
 mod amendment;
+pub mod decision;
 mod destruction;
 mod drafts;
 mod ended;
@@ -11,6 +12,7 @@ mod erased;
 mod input;
 mod later;
 mod losses;
+mod moment;
 mod plan;
 mod proposals;
 mod result;
@@ -33,8 +35,10 @@ use super::members::SavedMember;
 use super::{members, random};
 use amendment::Amendment;
 use drafts::SavedDrafts;
+pub use ended::UndoneWrites;
 pub use input::{NewerSource, RestoreInput, RestoredFiles, UnbelievedSource};
 use later::LaterHistory;
+pub use moment::{Moment, MomentReplay};
 pub use plan::RestorePlan;
 use plan::{NewIncarnation, PlannedChanges};
 pub use result::{ComparedData, RestoreResult};

@@ -16,6 +16,8 @@ pub struct RestoreResult {
     pub folders: Vec<PathBuf>,
     /// The revocations and stricter rules from after the snapshot that the restore has repeated.
     pub ended_again: Vec<String>,
+    /// The revocations and removals that the operator has asked not to repeat.
+    pub not_repeated: Vec<String>,
     /// The changes from after the snapshot that people have to repeat.
     pub to_end_again: Vec<String>,
     /// The secret votes whose ballots are void, and which begin again.

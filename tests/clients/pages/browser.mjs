@@ -92,7 +92,10 @@ export async function fits(page, name, viewport, selector) {
       response: await route.fetch({ headers: { ...route.request().headers(), 'accept-language': language } }),
     }));
     await other.goto(page.url());
-    const { y, height } = await other.locator(`html[lang=${language}] ${selector}`).boundingBox();
+    // A page that refreshes itself can replace the part between the search and the measurement.
+    let box = null;
+    while (!box) box = await other.locator(`html[lang=${language}] ${selector}`).filter({ visible: true }).boundingBox();
+    const { y, height } = box;
     if (y + height > viewport.height) faults.push(`${name}, ${language}: ${selector} ends at ${y + height} pixels`);
     if (PICTURES) await other.screenshot({ path: `${PICTURES}/${name}-${language}.png` });
   }

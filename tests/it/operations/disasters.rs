@@ -34,3 +34,13 @@ fn three_running_nodes_get_four_seats_and_a_new_authority_without_a_restart() {
 fn the_cluster_is_what_it_was_after_the_loss_of_one_disk_and_of_all() {
     drill("tests/it/operations/disasters.sh", |said| said.matches("is what it was").count() == 5);
 }
+
+#[test]
+fn a_service_goes_on_after_all_machines_were_lost_and_restored_from_an_s3_store() {
+    drill("tests/it/operations/total_loss.sh", |said| said.contains("the service goes on"));
+}
+
+#[test]
+fn ssh_asks_one_question_at_a_time_and_each_mistake_gets_its_advice() {
+    drill("tests/it/operations/logins.sh", |said| said.contains("the nodes have started"));
+}

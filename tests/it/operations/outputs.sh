@@ -132,6 +132,10 @@ shows snapshot save backup
 shows snapshot status backup
 shows doctor --config c/node-1/node.toml
 shows cluster doctor --config c/node-1/node.toml
+mkdir followed
+serves snapshot follow --into followed
+eventually get .backup.is_followed status
+stop none
 shows cluster level
 shows cluster level hold
 test -e c/node-1/store/mark-level-held
@@ -160,6 +164,8 @@ shows cluster remove 1 --yes --force
 get '[.members[].id] == [3]' status
 kill "${NODES[@]}"
 wait "${NODES[@]}"
+INDEX=$(get '.data[0].position.index' cluster folder state --dir c/node-3)
+delivers_text cluster folder log "$INDEX" "$((INDEX - 1))" --dir c/node-3
 rm -r c/node-?
 shows restore backup --operator c/operator --host "$HOST"
 rm -r c/node-1/store

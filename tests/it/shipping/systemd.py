@@ -127,11 +127,15 @@ def check() -> None:
     run("aegis", "token", "create", "--role", "operator", "--name", "backups", "--out", secrets / "backups.token")
     run("cp", cluster / "ca.pem", secrets)
     # The operator sets the paths of the credentials and the cluster's address.
-    settings("aegis-backup.service", (
-        f"[Service]\nLoadCredential=\nLoadCredential=backups.token:{secrets}/backups.token\n"
-        f"LoadCredential=ca.pem:{secrets}/ca.pem\nEnvironment=AEGIS_ENDPOINT={endpoint}\n"
-    ))
-    run("systemctl", "start", "aegis-backup.service")
+    for unit in ["aegis-backup.service", "aegis-follow.service"]:
+        settings(unit, (
+            f"[Service]\nLoadCredential=\nLoadCredential=backups.token:{secrets}/backups.token\n"
+            f"LoadCredential=ca.pem:{secrets}/ca.pem\nEnvironment=AEGIS_ENDPOINT={endpoint}\n"
+        ))
+        run("systemctl", "start", unit)
+    until("the follower has a backup", lambda: any(Path("/var/lib/aegis-follow").glob("*.aegis")))
+    run("systemctl", "stop", "aegis-follow.service")
+    assert shown("aegis-follow.service", "Result") == "success"
     [backup] = Path("/var/lib/aegis-backup").glob("*.aegis")
     print(run("aegis", "snapshot", "status", backup))
 

@@ -5,7 +5,7 @@
 # disk at /var/lib/aegis, and neither another host's disk nor the operator's files.
 PATH=/program:$PATH
 page=/project/docs/operations/three-nodes.md
-hosts=(1 2 3 4 5)
+mapfile -t hosts < <(seq "${HOSTS:-5}")
 mkdir -p /disks /secure /backup /var/lib/aegis /run/{netns,pids,logs,sshd} /root/.ssh
 cd /secure || exit
 

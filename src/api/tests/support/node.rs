@@ -370,6 +370,7 @@ impl Backend for TestNode {
             free_bytes: 1 << 40,
             disk_encryption: "none",
             alarms: vec![Alarm::new("test", "an alarm")],
+            backup: None,
             is_contradicted: false,
             version: "0.0.0".to_owned(),
             level: LevelStanding {
@@ -519,6 +520,12 @@ impl Backend for TestNode {
             stream: futures::stream::iter([Ok(Bytes::from_static(SNAPSHOT))]).boxed(),
         })
     }
+
+    fn log_file(&self, after: u64, _: u64) -> BoxFuture<'_, Result<Option<Bytes>, SnapshotError>> {
+        Box::pin(async move { Ok((after > 0).then_some(Bytes::from_static(SNAPSHOT))) })
+    }
+
+    fn report_backup(&self, _: crate::BackupReport) {}
 
     fn liveness(&self) -> Vec<HealthPart> {
         vec![HealthPart { name: "process".to_owned(), ok: true, detail: "it serves".to_owned() }]

@@ -15,7 +15,6 @@ use crate::operator::key_history::KeyHistory;
 use crate::operator::machines::survey::{all_answers, ask_all, require_all};
 use crate::operator::machines::through::RemoteFolder;
 use crate::operator::running::{self, RunningCluster};
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 pub(super) struct SeatMachines<'a> {
@@ -121,7 +120,7 @@ impl<'a> SeatMachines<'a> {
             let host = self.running.host_of(member.id.0).ok_or_else(|| {
                 Failure::say(Exit::Failed, format_args!("the nodes name different hosts for node {}", member.id))
             })?;
-            RemoteFolder::new(self.through, host)
+            RemoteFolder::new(context, self.through, host)
         });
         let remotes = remotes.collect::<Result<Vec<_>, _>>()?;
         let states = ask_all(
@@ -133,7 +132,7 @@ impl<'a> SeatMachines<'a> {
         let (mut kept, mut found) = (Vec::new(), Vec::new());
         for ((member, remote), state) in members.iter().zip(remotes).zip(states) {
             let own = Some((self.running.status.cluster_id, member.id.0));
-            match state.and_then(|state| {
+            match state.map_err(|it| it.reason).and_then(|state| {
                 if state.node.as_ref().map(|it| (it.cluster_id, it.id)) == own {
                     Ok(state)
                 } else {
@@ -141,7 +140,7 @@ impl<'a> SeatMachines<'a> {
                 }
             }) {
                 Err(reason) if !needed(member) => {
-                    context.console.warn(format_args!("node {} gets no seat: {}", member.id, plain(&reason)));
+                    context.console.warn(format_args!("node {} gets no seat: {}", member.id, reason));
                 }
                 state => {
                     found.push(state.map(|state| SeatMachine {
@@ -158,8 +157,7 @@ impl<'a> SeatMachines<'a> {
 
     /// Lets the machine make a key, and records it in the operator's folder.
     pub(super) fn new_key(&self, context: &mut Context<'_>, machine: &SeatMachine) -> Result<Jwk, Failure> {
-        let made =
-            require_all(context, slice::from_ref(&machine.remote), |remote, patience| remote.ask("seat-key", patience));
+        let made = require_all(context, slice::from_ref(&machine.remote), |remote| remote.ask("seat-key"));
         let key = made?.remove(0);
         self.folder.remember(&[], &[(machine.member.id.0, key)])?;
         Ok(key)

@@ -10,11 +10,12 @@ use aegis_crypto::Jwk;
 use aegis_ledger::Genesis;
 use aegis_offline::SavedMember;
 use aegis_offline::folder::{
-    ClusterFolder, NodeJob, NodePlan, Ports, RecordedNode, Register, SEAT_KEY, SEAT_KEYS, SeatKey, StoreFolder,
+    ClusterFolder, FolderError, NodeJob, NodePlan, Ports, RecordedNode, Register, SEAT_KEY, SEAT_KEYS, SeatKey,
+    StoreFolder, first_port,
 };
 use serde_json::json;
 
-use super::{InitArgs, first_port, no_ports, start_command};
+use super::{InitArgs, start_command};
 use crate::connection::context::Context;
 use crate::operator::cluster::{self, ClusterCommand};
 use crate::operator::key_history::KeyHistory;
@@ -378,7 +379,7 @@ fn first_free(
             None => return Ok((node, skipped)),
         }
     }
-    Err(no_ports(port))
+    Err(FolderError::NoPorts(port).into())
 }
 
 fn join_command(node: &NodePlan, replaced: Option<u64>) -> String {

@@ -32,7 +32,7 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
         Some(host) => host,
         None => folder.hosts_of(old.0)?.swap_remove(0),
     };
-    let remote = [RemoteFolder::new(&through, &host)?];
+    let remote = [RemoteFolder::new(context, &through, &host)?];
     let state = require_all(context, &remote, RemoteFolder::state)
         .map_err(|failure| failure.advise("if that machine is lost, name a new one with --host"))?
         .remove(0);
@@ -54,7 +54,7 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
     if !context.console.confirm(&format!("Replace node {old} by a new node on {host}? Node {old} cannot come back."))? {
         return Err(Failure::not_confirmed("--yes"));
     }
-    require_all(context, &remote, |it, patience| it.ask::<IgnoredAny>(&format!("retire {old} -o json"), patience))?;
+    require_all(context, &remote, |it| it.ask::<IgnoredAny>(&format!("retire {old} -o json")))?;
     context.console.note(format_args!("Unless `aegis serve --wait` runs on {host}, start it there now."));
     let init = InitArgs {
         dir: folder.dir().to_owned(),

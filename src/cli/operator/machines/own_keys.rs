@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use aegis_offline::folder::{ClusterFolder, NodeKeys, NodePlan};
+use aegis_offline::folder::{ClusterFolder, NodeKeys, NodePlan, check_one_for_each};
 use clap::Args;
 
-use super::node_options::check_one_for_each;
 use super::survey::require_all;
 use super::through::RemoteFolder;
 use super::{Certificates, Machines, check_member};
@@ -54,8 +53,9 @@ impl OwnKeysArgs {
     /// Returns nothing if this machine makes the keys.
     pub(crate) fn read(&self, context: &mut Context<'_>, hosts: &[&str]) -> Result<Vec<NodeKeys>, Failure> {
         if let Some(through) = &self.through {
-            let remotes = hosts.iter().map(|host| RemoteFolder::new(through, host)).collect::<Result<Vec<_>, _>>()?;
-            return require_all(context, &remotes, |remote, patience| remote.ask("keys", patience));
+            let remotes =
+                hosts.iter().map(|host| RemoteFolder::new(context, through, host)).collect::<Result<Vec<_>, _>>()?;
+            return require_all(context, &remotes, |remote| remote.ask("keys"));
         }
         let keys = self.node_keys.iter().zip(hosts).map(|(file, host)| {
             let text =

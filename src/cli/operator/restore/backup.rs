@@ -12,6 +12,7 @@ use aegis_offline::{
     erased_texts, snapshot_summary, store_folder,
 };
 
+use super::decryption;
 use super::scratch::ScratchFolder;
 use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::terminal::console::Console;
@@ -22,9 +23,13 @@ pub(super) struct OpenedBackup {
     /// The name in messages.
     pub(super) name: String,
     pub(super) snapshot: PathBuf,
+    /// The path after which the other files of the backup are named.
+    pub(super) beside: PathBuf,
     pub(super) summary: SnapshotSummary,
     /// The folder in which the operator keeps the backup. `None` for the data of a node.
     pub(super) kept_in: Option<PathBuf>,
+    /// Whether the tables are not those of a file that the operator could carry to a node.
+    pub(super) is_copied: bool,
     /// The configuration of the node, if its folder is on this machine.
     pub(super) config: Option<PathBuf>,
     /// The writes that a node had only in its log.
@@ -38,12 +43,18 @@ impl OpenedBackup {
         scratch: &mut ScratchFolder,
         path: &Path,
         genesis: Option<&Genesis>,
+        program: &[String],
     ) -> Result<Self, Failure> {
         let name = path.display().to_string();
         if !path.is_dir() {
-            return Self::of_file(console, scratch, path, name);
+            // The check of a file says best why it is no backup.
+            if decryption::is_plain(path) || (program.is_empty() && (path.is_file() || !path.exists())) {
+                return Self::of_file(console, scratch, path, name);
+            }
+            let opened = Self::of_stream(console, scratch, name, |to| decryption::copy(path, program, to))?;
+            return Ok(Self { kept_in: path.is_file().then(|| secret::parent(path).to_owned()), ..opened });
         }
-        if store_folder(path) == path && !path.join("db").exists() {
+        if is_folder_of_backups(path) {
             return Err(Failure::say(Exit::Failed, format_args!("{name} is a folder without the data of a node"))
                 .advise("if it has backups, name one of its files"));
         }
@@ -53,12 +64,12 @@ impl OpenedBackup {
         Ok(Self {
             unconfirmed: end.writes,
             config: Some(node.join(CONFIG)).filter(|file| file.exists()),
-            ..Self::of_node(console, scratch, name, write)?
+            ..Self::of_stream(console, scratch, name, write)?
         })
     }
 
-    /// `write` writes a backup of the node's data.
-    pub(super) fn of_node(
+    /// `write` writes a backup, such as one of a node's data.
+    pub(super) fn of_stream(
         console: &mut Console,
         scratch: &mut ScratchFolder,
         name: String,
@@ -70,7 +81,7 @@ impl OpenedBackup {
         console.counting(&format!("reading {name}:"), |progress| write(&mut CountedBytes::new(file, progress)))?;
         let opened = Self::of_file(console, scratch, &path, name)?;
         fs::remove_file(&path).map_err(unwritten())?;
-        Ok(Self { kept_in: None, ..opened })
+        Ok(Self { kept_in: None, is_copied: true, ..opened })
     }
 
     fn of_file(console: &mut Console, scratch: &mut ScratchFolder, file: &Path, name: String) -> Result<Self, Failure> {
@@ -84,21 +95,39 @@ impl OpenedBackup {
         }
         Ok(Self {
             name,
+            beside: snapshot.clone(),
             snapshot,
             summary,
+            is_copied: false,
             kept_in: Some(secret::parent(file).to_owned()),
             config: None,
             unconfirmed: Vec::new(),
         })
     }
 
+    /// Returns this backup with the later tables that `save` writes to a path.
+    pub(super) fn with_tables(
+        &self,
+        console: &mut Console,
+        scratch: &mut ScratchFolder,
+        name: String,
+        save: impl FnOnce(&Path) -> anyhow::Result<()>,
+    ) -> Result<Self, Failure> {
+        let snapshot = scratch.new_folder()?.join("replayed.snapshot");
+        save(&snapshot).map_err(Failure::failed)?;
+        let tables =
+            console.counting(&format!("checking {name}:"), |progress| snapshot_summary(&snapshot, progress))?;
+        let summary = SnapshotSummary { backup: self.summary.backup, lacks: self.summary.lacks.clone(), ..tables };
+        Ok(Self { name, snapshot, summary, is_copied: true, ..self.clone() })
+    }
+
     pub(super) fn drafts(&self) -> Option<PathBuf> {
-        Some(drafts_file(&self.snapshot)).filter(|file| file.exists())
+        Some(drafts_file(&self.beside)).filter(|file| file.exists())
     }
 
     /// Returns the folders that may have lists of erased texts and of deleted drafts.
     pub(super) fn lists(&self) -> impl Iterator<Item = PathBuf> {
-        [secret::parent(&self.snapshot).to_owned()].into_iter().chain(self.kept_in.clone())
+        [secret::parent(&self.beside).to_owned()].into_iter().chain(self.kept_in.clone())
     }
 
     pub(super) fn lacks(&self) -> impl Iterator<Item = String> {
@@ -118,6 +147,10 @@ impl OpenedBackup {
             format!("the last {count} log entries of {name} were not applied, so the restore lacks them. They may have been acknowledged.")
         })
     }
+}
+
+pub(super) fn is_folder_of_backups(path: &Path) -> bool {
+    path.is_dir() && store_folder(path) == path && !path.join("db").exists()
 }
 
 fn unpack(file: &Path, summary: &SnapshotSummary, snapshot: &Path, progress: ByteProgress<'_>) -> io::Result<()> {

@@ -4,18 +4,17 @@ use std::collections::BTreeSet;
 
 use aegis_crypto::Kid;
 use aegis_ledger::Genesis;
-use aegis_offline::folder::{ClusterFolder, NodePlan, Register};
+use aegis_offline::decision::{CandidateTables, confirmed, members_after_lie, recorded_members};
+use aegis_offline::folder::{ClusterFolder, NodePlan};
 use aegis_offline::{SavedMember, StoredData, TablesScan};
 
 use super::RestoreArgs;
 use super::backup::OpenedBackup;
-use super::confirmed::{CandidateTables, confirmed};
 use super::inventory::{Demand, Extent, FoundData, Inventory};
 use super::site::NodeSite;
 use super::sources::RestoreSources;
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 struct FoundNode {
@@ -38,7 +37,8 @@ pub(super) fn sources(
     mut inventory: Inventory,
     old: OldNodes,
 ) -> Result<RestoreSources, Failure> {
-    let recorded = recorded_members(&folder.register()?);
+    let register = folder.register()?;
+    let recorded = recorded_members(&register);
     let nodes = find(context, args, (folder, genesis), &recorded, &mut inventory)?;
     let signed = nodes.iter().flat_map(|it| &it.data.testimony).flat_map(|it| it.signed.clone()).collect();
     let mut candidates = Vec::new();
@@ -71,20 +71,9 @@ pub(super) fn sources(
     };
     let RestoreCandidate { backup, scan, .. } = candidates.remove(chosen);
     let mut sources = RestoreSources::new(&mut context.console, inventory, backup, &args.sources, old)?;
-    sources.members = members(&sources.members, recorded, &nodes);
+    sources.members = members_after_lie(&sources.members, &register, &Vec::from_iter(nodes.iter().map(|it| it.id)));
     sources.old.warnings.push(cause(&scan, &nodes));
     Ok(sources)
-}
-
-fn recorded_members(register: &Register) -> Vec<(NodePlan, SavedMember)> {
-    let nodes = register.nodes.iter().filter(|(_, it)| !it.is_gone);
-    nodes
-        .filter_map(|(id, it)| {
-            let plan = NodePlan::at(*id, &it.api_address, it.peer_address.as_deref())?;
-            let member = SavedMember { voter: it.job_without_vote.is_none(), ..plan.saved_member() };
-            Some((plan, member))
-        })
-        .collect()
 }
 
 /// Asks the machines that the operator's folder names, since the liar may have changed the members.
@@ -96,7 +85,9 @@ fn find(
     inventory: &mut Inventory,
 ) -> Result<Vec<FoundNode>, Failure> {
     let mut found: Vec<FoundNode> = Vec::new();
-    let sites = recorded.iter().map(|(plan, _)| NodeSite::of(args.own.through.as_deref(), folder, plan.id, &plan.host));
+    let sites = recorded
+        .iter()
+        .map(|(plan, _)| NodeSite::of(context, args.own.through.as_deref(), folder, plan.id, &plan.host));
     let sites = sites.collect::<Result<Vec<_>, _>>()?;
     let states = inventory.ask(context, &sites, Demand::Nothing)?;
     for (((plan, _), site), state) in recorded.iter().zip(sites).zip(states) {
@@ -104,7 +95,7 @@ fn find(
             Ok(state) if state.node.as_ref().is_some_and(|it| it.is_running) => inventory.require(context, &site)?,
             Ok(state) => state,
             Err(reason) => {
-                context.console.warn(format_args!("node {} is left out: {}", plan.id, plain(&reason)));
+                context.console.warn(format_args!("node {} is left out: {reason}", plan.id));
                 continue;
             }
         };
@@ -163,17 +154,6 @@ impl RestoreCandidate<'_> {
             core.time.rfc3339()
         )
     }
-}
-
-/// The tables say who is a member, unless they have fewer than three voters, and others have lost their votes. The addresses are the operator's.
-fn members(saved: &[SavedMember], recorded: Vec<(NodePlan, SavedMember)>, found: &[FoundNode]) -> Vec<SavedMember> {
-    let saved = |id| saved.iter().find(|it| it.id == id);
-    let known = recorded.into_iter().map(|(_, member)| member);
-    let known = Vec::from_iter(known.filter(|it| saved(it.id).is_some() || found.iter().any(|node| node.id == it.id)));
-    let kept =
-        Vec::from_iter(known.iter().filter_map(|it| Some(SavedMember { voter: saved(it.id)?.voter, ..it.clone() })));
-    let voters = |members: &[SavedMember]| members.iter().filter(|it| it.voter).count();
-    if voters(&kept) >= voters(&known).min(3) { kept } else { known }
 }
 
 /// A liar could report an accident too, so only the operator can say that there was one.

@@ -6,19 +6,21 @@ use std::path::{Path, PathBuf};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_offline::RestorePlan;
+use aegis_offline::decision::{RunningNodes, configured_members};
 use aegis_offline::folder::{ClusterFolder, ConfiguredNode};
 use anyhow::ensure;
 use clap::Args;
 use serde_json::json;
 
 use super::inventory::Inventory;
+use super::report;
 use super::scratch::ScratchFolder;
 use super::site::PlannedData;
 use super::sources::{RestoreSources, SourceArgs};
-use super::{named, report};
+use super::survey::running_nodes;
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Args)]
 pub(crate) struct InPlaceArgs {
@@ -39,7 +41,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result
     let first = ConfiguredNode::load(&args.to[0]).ok();
     let scratch =
         ScratchFolder::inside(secret::parent(first.as_ref().map_or(&args.file, |node| &node.config.storage.dir)));
-    let mut inventory = Inventory::new(scratch, first.and_then(|node| node.genesis().ok()));
+    let mut inventory = Inventory::new(scratch, first.and_then(|node| node.genesis().ok()), &[]);
     let backup = inventory.open(&mut context.console, &args.file)?;
     let nodes = args.to.iter().map(|file| empty_node(file, backup.summary.cluster_id));
     let nodes = nodes.collect::<Result<Vec<_>, _>>().map_err(Failure::failed)?;
@@ -127,7 +129,7 @@ async fn make_plan(
     }
     let configs = Vec::from_iter(nodes.iter().map(|it| &it.config));
     let (old, known) = (&mut sources.old, &sources.members);
-    let members = named::configured(&configs, known)?;
+    let members = configured_members(&configs, known).map_err(|it| Failure::from(it).ending(Exit::Failed))?;
     for id in known.iter().map(|it| it.id) {
         if configs.iter().all(|it| it.node.id != id) {
             old.warnings.push(format!("--to does not name node {id}. Nodes that are restored by separate commands refuse each other, so use `aegis restore`."));
@@ -155,12 +157,13 @@ async fn make_plan(
                 .to_owned(),
         );
     }
-    let is_copy = match folders.first() {
-        Some(folder) => sources.spare_working(context, folder, &members).await?,
-        None => false,
+    let running = match folders.first() {
+        Some(folder) => running_nodes(context, folder, [&members, &sources.members]).await?,
+        None => RunningNodes::default(),
     };
-    let plan = sources.plan(&mut context.console, &genesis, &members, &folders)?;
-    for folder in folders.iter().filter(|_| !is_copy) {
+    let decision = sources.decide(&mut context.console, &folders, (&[], false), &running, &members)?;
+    let plan = sources.plan(&mut context.console, &genesis, (&members, &[]), &folders, &decision)?;
+    for folder in folders.iter().filter(|_| !decision.old_cluster.is_copy) {
         folder.remember_restore(&[], &[], &members, &plan.result)?;
     }
     Ok(plan)

@@ -16,6 +16,7 @@ use super::scratch::ScratchFolder;
 use super::site::NodeSite;
 use crate::connection::context::Context;
 use crate::operator::machines::survey::{all_answers, ask_all};
+use crate::operator::machines::through::NoAnswer;
 use crate::terminal::console::Console;
 use crate::terminal::failure::Failure;
 
@@ -51,21 +52,40 @@ pub(super) struct Inventory {
     pub(super) scratch: ScratchFolder,
     /// No log can be applied without it.
     genesis: Option<Genesis>,
+    /// The program that decrypts backups.
+    program: Vec<String>,
+    opened: BTreeMap<PathBuf, OpenedBackup>,
     states: BTreeMap<NodeSite, FolderState>,
-    /// The machines that have used up their `--timeout`, with the reason.
-    silent: BTreeMap<NodeSite, String>,
+    /// The machines that have refused, or have used up their `--timeout`.
+    silent: BTreeMap<NodeSite, NoAnswer>,
     /// By their machine, their folder, and the index up to which they were read.
     fetched: BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>,
 }
 
 impl Inventory {
-    pub(super) const fn new(scratch: ScratchFolder, genesis: Option<Genesis>) -> Self {
-        Self { scratch, genesis, states: BTreeMap::new(), silent: BTreeMap::new(), fetched: BTreeMap::new() }
+    pub(super) fn new(scratch: ScratchFolder, genesis: Option<Genesis>, program: &[String]) -> Self {
+        Self {
+            scratch,
+            genesis,
+            program: program.to_vec(),
+            opened: BTreeMap::new(),
+            states: BTreeMap::new(),
+            silent: BTreeMap::new(),
+            fetched: BTreeMap::new(),
+        }
     }
 
     /// Opens a backup, a snapshot, or a folder that the operator has named.
     pub(super) fn open(&mut self, console: &mut Console, path: &Path) -> Result<OpenedBackup, Failure> {
-        OpenedBackup::open(console, &mut self.scratch, path, self.genesis.as_ref())
+        if let Some(opened) = self.opened.get(path) {
+            return Ok(opened.clone());
+        }
+        let opened = OpenedBackup::open(console, &mut self.scratch, path, self.genesis.as_ref(), &self.program)?;
+        Ok(self.opened.entry(path.to_owned()).or_insert(opened).clone())
+    }
+
+    pub(super) const fn decrypts(&self) -> bool {
+        !self.program.is_empty()
     }
 
     /// Asks machines at once. Those that do not answer, or whose node must stop, get `--timeout` for that.
@@ -74,16 +94,16 @@ impl Inventory {
         context: &mut Context<'_>,
         sites: &[NodeSite],
         demand: Demand,
-    ) -> Result<Vec<Result<FolderState, String>>, Failure> {
+    ) -> Result<Vec<Result<FolderState, NoAnswer>>, Failure> {
         let began = Instant::now();
         let waits = |site: &NodeSite| {
             demand != Demand::Nothing && matches!(site, NodeSite::Remote(_)) && !self.silent.contains_key(site)
         };
-        let answers = ask_all(context, sites, waits, |site, patience| {
+        let answers = ask_all(context, sites, waits, |site| {
             let known = self.states.get(site).cloned().map(Ok).or_else(|| self.silent.get(site).cloned().map(Err));
-            Ok(known.map_or_else(|| site.ask_state(patience), Ok)?.and_then(|state| match &state.node {
+            Ok(known.map_or_else(|| site.ask_state(), Ok)?.and_then(|state| match &state.node {
                 Some(node) if node.is_running && demand == Demand::Stopped => {
-                    Err(format!("node {} still runs, so stop it", node.id))
+                    Err(NoAnswer { reason: format!("node {} still runs, so stop it", node.id), is_final: false })
                 }
                 _ => Ok(state),
             }))
@@ -93,7 +113,7 @@ impl Inventory {
                 Ok(state) if state.node.as_ref().is_none_or(|node| !node.is_running) => {
                     self.states.insert(site.clone(), state.clone());
                 }
-                Err(reason) if began.elapsed().as_secs() >= context.global.timeout => {
+                Err(reason) if reason.is_final || began.elapsed().as_secs() >= context.global.timeout => {
                     self.silent.insert(site.clone(), reason.clone());
                 }
                 _ => {}

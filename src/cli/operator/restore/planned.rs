@@ -4,11 +4,13 @@ use std::path::Path;
 
 use aegis_answers::quoted;
 use aegis_ledger::Genesis;
+use aegis_offline::decision::named_members;
 use aegis_offline::folder::ClusterFolder;
 use serde_json::json;
 
 use super::sources::RestoreSources;
-use super::{KeptNodes, named, report};
+use super::survey::running_nodes;
+use super::{KeptNodes, report};
 use crate::connection::context::Context;
 use crate::operator::backup_paths::settings_file;
 use crate::terminal::failure::{Exit, Failure};
@@ -24,7 +26,7 @@ pub(super) fn run(
     if file.exists() {
         return Err(Failure::say(Exit::Failed, format_args!("{} exists already", file.display())));
     }
-    if sources.backup.kept_in.is_none() {
+    if sources.backup.is_copied {
         return Err(Failure::say(Exit::Failed, "a plan needs a file that the nodes can get")
             .advise("start the node, and run `aegis --stale snapshot save`"));
     }
@@ -33,14 +35,16 @@ pub(super) fn run(
     let members = if args.voters.is_empty() {
         sources.members.clone()
     } else {
-        named::members(voters.chain(learners), &sources.members, &folder.register()?)?
+        named_members(voters.chain(learners), &sources.members, &folder.register()?)?
     };
-    let is_copy = block_on(sources.spare_working(context, folder, &members))?;
-    let plan = sources.plan(&mut context.console, genesis, &members, std::slice::from_ref(folder))?;
+    let running = block_on(running_nodes(context, folder, [&members, &sources.members]))?;
+    let folders = std::slice::from_ref(folder);
+    let decision = sources.decide(&mut context.console, folders, (&[], false), &running, &members)?;
+    let plan = sources.plan(&mut context.console, genesis, (&members, &[]), folders, &decision)?;
     plan.write(file).map_err(Failure::failed)?;
     let restored = &plan.result;
     folder.sync_public_files()?;
-    if !is_copy {
+    if !decision.old_cluster.is_copy {
         folder.remember_restore(&[], &[], &members, restored)?;
     }
     for warning in &sources.old.warnings {
@@ -65,7 +69,7 @@ pub(super) fn run(
         report::ended_text(restored),
     ));
     console.line(report::members_text(&members));
-    if let Some(text) = report::left_behind_text(&sources.left_behind(&members), restored) {
+    if let Some(text) = report::left_behind_text(&decision.old_cluster.left_behind, restored) {
         console.line(text);
     }
     let name = |path: &Path| quoted(&path.file_name().unwrap_or_default().to_string_lossy());

@@ -5,6 +5,22 @@ use aegis_offline::{RestoreResult, SavedMember};
 use crate::operator::committee::LOST_KEYS;
 use crate::terminal::console::plain;
 
+/// Lists the writes around the moment to which a log was replayed, with their numbers in the audit log.
+pub(super) fn cut_text([kept, lost]: &[Vec<String>; 2], has_drafts: bool) -> String {
+    let lines = kept.iter().map(|it| ("kept", it)).chain(lost.iter().map(|it| ("lost", it)));
+    let lines = String::from_iter(lines.map(|(fate, write)| format!("  {fate}  {}\n", plain(write))));
+    if lines.is_empty() {
+        return lines;
+    }
+    let skip = if lost.is_empty() {
+        ""
+    } else {
+        "Later revocations and removals are repeated, unless --before or --skip names their entries.\n"
+    };
+    let drafts = if has_drafts { "Drafts are not in the log, so they are those of the full backup.\n" } else { "" };
+    format!("The entries of the audit log around this moment:\n{lines}{skip}{drafts}")
+}
+
 /// Tells the operator what the restore undoes and repeats, and what the restored cluster will destroy.
 pub(super) fn ended_text(restored: &RestoreResult) -> String {
     let mut text = format!(
@@ -54,6 +70,7 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
         "Revoked or removed again, or made stricter again, because this had happened after the snapshot:",
         &restored.ended_again,
     );
+    list("Not revoked or removed again, as you have asked:", &restored.not_repeated);
     list(
         "These changes from after the snapshot are lost. Check them, and repeat them yourself:",
         &restored.to_end_again,

@@ -1,17 +1,18 @@
 //! The folder of a node, on this machine or on its own.
 
+use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::time::Duration;
 use std::{fmt, fs};
 
 use aegis_files::secret;
 use aegis_offline::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData, genesis_of};
-use aegis_offline::{RestorePlan, RestoredFiles, StoredData, back_up_folder};
+use aegis_offline::{RestorePlan, RestoredFiles, StoredData, back_up_folder, export_log};
 use serde::de::IgnoredAny;
 
 use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;
-use crate::operator::machines::through::{RemoteAnswer, RemoteFolder};
+use crate::connection::context::Context;
+use crate::operator::machines::through::{NoAnswer, RemoteAnswer, RemoteFolder};
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 
@@ -31,9 +32,15 @@ impl fmt::Display for NodeSite {
 }
 
 impl NodeSite {
-    pub(super) fn of(through: Option<&str>, folder: &ClusterFolder, id: u64, host: &str) -> Result<Self, Failure> {
+    pub(super) fn of(
+        context: &Context<'_>,
+        through: Option<&str>,
+        folder: &ClusterFolder,
+        id: u64,
+        host: &str,
+    ) -> Result<Self, Failure> {
         Ok(match through {
-            Some(through) => Self::Remote(RemoteFolder::new(through, host)?),
+            Some(through) => Self::Remote(RemoteFolder::new(context, through, host)?),
             None => Self::Local(folder.node(id)),
         })
     }
@@ -46,13 +53,12 @@ impl NodeSite {
         }
     }
 
-    pub(super) fn ask_state(&self, patience: Duration) -> RemoteAnswer<FolderState> {
+    pub(super) fn ask_state(&self) -> RemoteAnswer<FolderState> {
         match self {
             Self::Local(dir) if !dir.exists() => Ok(Ok(FolderState::default())),
-            Self::Local(dir) => {
-                Ok(FolderState::read(dir, ConfiguredNode::load_file).map_err(|error| format!("{error:#}")))
-            }
-            Self::Remote(remote) => remote.state(patience),
+            Self::Local(dir) => Ok(FolderState::read(dir, ConfiguredNode::load_file)
+                .map_err(|error| NoAnswer { reason: format!("{error:#}"), is_final: false })),
+            Self::Remote(remote) => remote.state(),
         }
     }
 
@@ -69,7 +75,7 @@ impl NodeSite {
         index: u64,
     ) -> Result<OpenedBackup, Failure> {
         let with_log = index > data.position.index;
-        let opened = OpenedBackup::of_node(console, scratch, self.name_of(data), |to| match self {
+        let opened = OpenedBackup::of_stream(console, scratch, self.name_of(data), |to| match self {
             Self::Local(dir) => genesis_of(dir, &data.dir, ConfiguredNode::load_file)
                 .and_then(|genesis| back_up_folder(&data.dir, genesis.as_ref().filter(|_| with_log), to))
                 .map_err(Failure::failed),
@@ -81,6 +87,14 @@ impl NodeSite {
             Ok(OpenedBackup { unconfirmed: writes.map(|it| plain(it).to_string()).collect(), ..opened })
         } else {
             Err(Failure::say(Exit::Negative, format_args!("{} has sent other data than it had announced", opened.name)))
+        }
+    }
+
+    /// Writes the committed entries after an index as a series of log files.
+    pub(super) fn export_log(&self, data: &StoredData, after: u64, to: &mut dyn Write) -> Result<(), Failure> {
+        match self {
+            Self::Local(_) => export_log(&data.dir, after, to).map_err(Failure::failed),
+            Self::Remote(remote) => remote.receive(&format!("log {} {after}", data.position.index), to),
         }
     }
 

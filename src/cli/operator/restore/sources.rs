@@ -1,31 +1,25 @@
 //! Collects the backup and all newer data, and makes the plan from them. Every kind of restore goes through here.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::{fs, iter};
 
 use aegis_files::secret;
 use aegis_ledger::{Genesis, LearnerRecord};
-use aegis_offline::folder::{ClusterFolder, Register};
+use aegis_offline::decision::{Belief, RestoreDecision, RestoreSurvey, RunningNodes, SurveyedData};
+use aegis_offline::folder::{ClusterFolder, FolderState};
 use aegis_offline::{
-    NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary, UnbelievedSource, position_of,
-    restores_before,
+    BackupFolder, FullBackup, NewerSource, ONE_FILE, RestoreInput, RestorePlan, RestoredFiles, SNAPSHOT, SavedMember,
+    SnapshotSummary, UnbelievedSource, UndoneWrites, position_of, restores_before,
 };
 use clap::Args;
 
 use super::backup::OpenedBackup;
+use super::history::ReplayedHistory;
 use super::inventory::{Extent, FoundData, Inventory};
 use super::site::NodeSite;
-use super::working;
-use crate::connection::context::Context;
-use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
-
-/// A statement ends at most twice this many incarnations, since it is sent in a header.
-const ENDED_MAX: usize = 100;
 
 #[derive(Debug, Args)]
 pub(super) struct SourceArgs {
@@ -57,14 +51,14 @@ pub(super) struct RestoreSources {
     pub(super) members: Vec<SavedMember>,
     /// The summaries of all newer data, apart from an export of the audit log.
     pub(super) later: Vec<SnapshotSummary>,
-    pub(super) roles: Vec<(u64, LearnerRecord)>,
+    /// The writes before and after the chosen moment, if a log was replayed.
+    pub(super) around_cut: [Vec<String>; 2],
     newer: Vec<NewerSource>,
     unbelieved: Vec<UnbelievedSource>,
     drafts: Option<PathBuf>,
     lists: BTreeSet<PathBuf>,
     given_up: Option<u64>,
-    /// The incarnations that work on other machines.
-    spared: BTreeSet<u64>,
+    undone: UndoneWrites,
 }
 
 impl RestoreSources {
@@ -76,19 +70,19 @@ impl RestoreSources {
         mut old: OldNodes,
     ) -> Result<Self, Failure> {
         let cluster = backup.summary.cluster_id;
-        old.add_backup(&backup.snapshot, cluster)?;
+        old.add_backup(&backup.beside, cluster)?;
         old.add_configs(&backup.config, cluster)?;
         old.warnings.extend(backup.lacks());
         let named = [&args.drafts, &args.newer].into_iter().flatten().filter(|path| path.is_file());
         let mut sources = Self {
             given_up: args.end_incarnation,
-            spared: BTreeSet::new(),
+            undone: UndoneWrites::default(),
             members: backup.summary.members.clone(),
             later: Vec::new(),
             newer: Vec::new(),
             unbelieved: Vec::new(),
             survivor: None,
-            roles: Vec::new(),
+            around_cut: Default::default(),
             drafts: args.drafts.clone().or(backup.drafts()),
             lists: backup.lists().chain(named.map(|file| secret::parent(file).to_owned())).collect(),
             inventory,
@@ -105,7 +99,7 @@ impl RestoreSources {
     }
 
     fn add_named(&mut self, console: &mut Console, path: &Path) -> Result<(), Failure> {
-        if !path.is_dir() && position_of(path).is_none() {
+        if !path.is_dir() && position_of(path).is_none() && !(self.inventory.decrypts() && has_backup_extension(path)) {
             let name = path.display().to_string();
             self.newer.push(NewerSource {
                 path: path.to_owned(),
@@ -123,7 +117,7 @@ impl RestoreSources {
 
     fn add(&mut self, newer: OpenedBackup, is_required: bool, is_final: bool) -> Result<(), Failure> {
         let cluster = self.backup.summary.cluster_id;
-        self.old.add_later(&newer.snapshot, &newer.name, cluster)?;
+        self.old.add_later(&newer.beside, &newer.name, cluster)?;
         self.old.add_configs(&newer.config, cluster)?;
         self.old.restores = self.old.restores.max(restores_before(newer.summary.index));
         self.lists.extend(newer.lists());
@@ -137,37 +131,38 @@ impl RestoreSources {
         Ok(())
     }
 
+    pub(super) fn add_history(&mut self, history: ReplayedHistory) -> Result<(), Failure> {
+        (self.undone, self.around_cut) = (history.undone, history.around_cut);
+        self.old.warnings.extend(history.warnings);
+        history.later.into_iter().try_for_each(|later| self.add(later, false, false))
+    }
+
     /// Adds the newest backup of each incarnation from the folder of this one.
     pub(super) fn add_backups(&mut self, console: &mut Console) -> Result<(), Failure> {
         let Some(folder) = &self.backup.kept_in else {
             return Ok(());
         };
-        let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-        let entries = entries.map_err(Failure::context(format!("cannot list {}", folder.display())))?;
-        // Unfinished downloads are hidden.
-        let shown = entries.iter().filter(|it| !it.file_name().to_string_lossy().starts_with('.'));
-        let files = BTreeSet::from_iter(shown.map(fs::DirEntry::path).filter(|path| path.is_file()));
         let SnapshotSummary { cluster_id, index, .. } = self.backup.summary;
-        let (mut found, mut unread) = (Vec::new(), Vec::new());
-        for file in files {
-            match position_of(&file) {
-                Some(at) => found.extend((at.cluster_id == cluster_id && at.index > index).then_some((at, file))),
-                None => {
-                    unread.extend(file.extension().is_some_and(|it| it == ONE_FILE || it == SNAPSHOT).then_some(file))
-                }
-            }
-        }
+        let files = BackupFolder::list(folder, cluster_id);
+        let files = files.map_err(Failure::context(format!("cannot list {}", folder.display())))?;
+        // The record beside an encrypted backup of version 0.7 has no index.
+        let newer = files.backups.into_iter().filter(|it| it.origin.index > index || it.origin.index == 0);
+        let (readable, encrypted): (Vec<_>, Vec<_>) =
+            newer.partition(|it| self.inventory.decrypts() || position_of(&it.path).is_some());
+        let unread = files.strangers.into_iter().filter(|it| has_backup_extension(it));
+        let unread = Vec::from_iter(unread.chain(encrypted.into_iter().map(|it| it.path)));
         self.old.warnings.extend(unread.last().map(|last| {
             format!(
-                "backups that are encrypted or damaged were not read: {}, such as {}. Decrypt the newest one into this folder, so that\nthe restore knows its revocations and settings.",
+                "backups that are encrypted or damaged were not read: {}, such as {}. Add `--` and the program that decrypts\nthem, so that the restore knows their revocations and settings.",
                 unread.len(), last.display()
             )
         }));
-        found.sort_by_key(|(at, _)| Reverse(at.index));
-        for (at, file) in found {
-            if !self.later.iter().any(|it| it.incarnation == at.incarnation && it.index >= at.index) {
-                let opened = self.inventory.open(console, &file);
-                self.add_found(opened, false);
+        for FullBackup { path, origin } in readable.into_iter().rev() {
+            if !self.later.iter().any(|it| it.incarnation == origin.incarnation && it.index >= origin.index) {
+                let opened = self.inventory.open(console, &path);
+                if !opened.as_ref().is_ok_and(|it| it.summary.index <= index) {
+                    self.add_found(opened, false);
+                }
             }
         }
         Ok(())
@@ -180,74 +175,51 @@ impl RestoreSources {
         }
     }
 
-    /// Adds all data on the machines. Every node is read, since one may lag or lie.
-    pub(super) fn add_inventory(
+    /// Decides how `members` are restored, and reads all data on the machines, since one node may lag or lie.
+    pub(super) fn decide(
         &mut self,
         console: &mut Console,
-        sites: &[NodeSite],
-        believes_nodes: bool,
-    ) -> Result<(), Failure> {
+        folders: &[ClusterFolder],
+        (machines, believes_nodes): (&[(NodeSite, FolderState)], bool),
+        running: &RunningNodes,
+        members: &[SavedMember],
+    ) -> Result<RestoreDecision, Failure> {
         if let Some(survivor) = self.survivor.as_ref().filter(|it| self.inventory.is_tail_overwritten(console, it)) {
             self.backup = self.inventory.fetch(console, survivor, Extent::Tables)?;
         }
-        let SnapshotSummary { cluster_id, index, .. } = self.backup.summary;
-        let all = self.inventory.data(cluster_id);
-        // Drafts change without a log entry, so data with the backup's index can be newer.
-        let may_be_newer = |found: &FoundData| found.data.last_index() >= index;
-        let with_newer = sites.iter().filter(|site| all.iter().any(|it| it.site == **site && may_be_newer(it)));
-        let has_majority = 2 * with_newer.count() > sites.len();
-        for found in &all {
-            let is_source = found.name() == self.backup.name;
-            let is_believed = believes_nodes && may_be_newer(found) && sites.contains(&found.site) && !is_source;
-            match self.inventory.fetch(console, found, Extent::WithLog) {
-                Ok(data) if data.snapshot == self.backup.snapshot => {}
-                Ok(data) if !is_believed => self.unbelieved.push(UnbelievedSource {
-                    // The indexes of two histories of one incarnation say nothing about their order.
-                    may_be_newer: !believes_nodes
-                        && (may_be_newer(found) || found.data.position.incarnation == self.backup.summary.incarnation),
+        let all = self.inventory.data(self.backup.summary.cluster_id);
+        let data = all.iter().map(|found| SurveyedData {
+            machine: machines.iter().position(|(site, _)| *site == found.site),
+            is_source: found.name() == self.backup.name,
+            data: &found.data,
+        });
+        let survey = RestoreSurvey {
+            source: &self.backup.summary,
+            members: &self.members,
+            later: &self.later,
+            registers: &folders.iter().map(ClusterFolder::register).collect::<Result<Vec<_>, _>>()?,
+            restores: self.old.restores,
+            machines: &Vec::from_iter(machines.iter().map(|(site, state)| (site.to_string(), state.clone()))),
+            data: &Vec::from_iter(data),
+            running,
+            believes_nodes,
+            given_up: self.given_up,
+        };
+        let decision = survey.decide(members)?;
+        self.old.warnings.extend_from_slice(&decision.warnings);
+        for (found, belief) in all.iter().zip(&decision.beliefs) {
+            match (self.inventory.fetch(console, found, Extent::WithLog), *belief) {
+                (Ok(data), _) if data.snapshot == self.backup.snapshot => {}
+                (Ok(data), Belief::Doubted { may_be_newer }) => self.unbelieved.push(UnbelievedSource {
+                    may_be_newer,
                     drafts: data.drafts(),
                     path: data.snapshot,
                     name: data.name,
                 }),
-                fetched => self.add_found(fetched, has_majority),
+                (fetched, _) => self.add_found(fetched, decision.knows_the_end),
             }
         }
-        Ok(())
-    }
-
-    /// Fails if these members would take the place of a cluster that works. Returns true if the cluster works on other
-    /// machines. The restored one is then a copy, and the operator's folder must stay as it is.
-    pub(super) async fn spare_working(
-        &mut self,
-        context: &Context<'_>,
-        folder: &ClusterFolder,
-        members: &[SavedMember],
-    ) -> Result<bool, Failure> {
-        self.spared = working::elsewhere(context, folder, (members, &self.members), self.given_up).await?;
-        let present = folder.register()?.incarnation;
-        Ok(self.spared.last().is_some_and(|newest| *newest >= present))
-    }
-
-    /// Returns the incarnations that have had one of these addresses. A copy on other machines ends none.
-    fn displaced(&self, members: &[SavedMember], registers: &[Register]) -> BTreeSet<u64> {
-        let is_taken = |address: &String| members.iter().any(|it| it.peer_address == *address);
-        let found = self.inventory.data(self.backup.summary.cluster_id);
-        let registers = registers.iter().filter(|register| {
-            register.nodes.values().any(|it| !it.is_gone && it.peer_address.as_ref().is_some_and(is_taken))
-        });
-        let recorded = registers.flat_map(|it| iter::once(it.incarnation).chain(it.ended.iter().rev().copied()));
-        let of_backups = iter::once(&self.backup.summary).chain(&self.later).map(|it| (it.incarnation, &it.members));
-        let known = of_backups.chain(found.iter().map(|it| (it.data.position.incarnation, &it.data.members)));
-        let known = known.filter(|(_, old)| old.iter().any(|it| is_taken(&it.peer_address)));
-        let displaced = recorded.take(ENDED_MAX).chain(known.map(|(number, _)| number).take(ENDED_MAX));
-        displaced.chain(self.given_up).filter(|it| !self.spared.contains(it)).collect()
-    }
-
-    /// Returns the old nodes whose addresses none of these members has.
-    pub(super) fn left_behind(&self, members: &[SavedMember]) -> Vec<SavedMember> {
-        let old = self.later.last().map(|it| &it.members).into_iter().chain([&self.members]).flatten();
-        let left = old.filter(|old| members.iter().all(|it| it.api_address != old.api_address));
-        BTreeMap::from_iter(left.map(|it| (&it.api_address, it.clone()))).into_values().collect()
+        Ok(decision)
     }
 
     pub(super) fn files(&self) -> RestoredFiles<'_> {
@@ -259,8 +231,9 @@ impl RestoreSources {
         &mut self,
         console: &mut Console,
         genesis: &Genesis,
-        members: &[SavedMember],
+        (members, roles): (&[SavedMember], &[(u64, LearnerRecord)]),
         folders: &[ClusterFolder],
+        decision: &RestoreDecision,
     ) -> Result<RestorePlan, Failure> {
         let (mut registers, mut administrator) = (Vec::new(), None);
         for folder in folders {
@@ -275,18 +248,23 @@ impl RestoreSources {
             members,
             newer: &self.newer,
             unbelieved: &self.unbelieved,
-            roles: &self.roles,
+            undone: &self.undone,
+            roles,
             lists: &Vec::from_iter(self.lists.iter().cloned()),
             administrator: administrator.as_ref(),
-            restores: registers.iter().map(|it| it.restores).fold(self.old.restores, u64::max),
+            restores: decision.restores.max(self.old.restores),
             last_incarnation: registers.iter().map(|it| it.incarnation).fold(0, u64::max),
         };
         let made = console.counting("planning the restore:", |progress| RestorePlan::make(&input, &tables, progress));
-        let (mut plan, ended) = (made.map_err(Failure::failed)?, self.displaced(members, &registers));
+        let (mut plan, ended) = (made.map_err(Failure::failed)?, decision.old_cluster.ended.clone());
         // The operator's folder has the key. Without it, the old nodes must be kept off by hand.
         if let Some(folder) = folders.first().filter(|_| !ended.is_empty()) {
             plan.set_succession(folder.sign_succession(plan.result.incarnation, ended)?);
         }
         Ok(plan)
     }
+}
+
+fn has_backup_extension(path: &Path) -> bool {
+    path.extension().is_some_and(|it| it == ONE_FILE || it == SNAPSHOT)
 }

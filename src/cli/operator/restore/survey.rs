@@ -1,10 +1,10 @@
-//! Finds out which nodes the restored cluster gets, and what their machines still have.
+//! Asks the machines and the running nodes, so that a restore can decide.
 
-use std::collections::BTreeMap;
-use std::time::Duration;
+use std::collections::BTreeSet;
 
 use aegis_config::SettingsReport;
-use aegis_offline::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
+use aegis_offline::decision::{KnownMembers, RunningNodes, Successors};
+use aegis_offline::folder::{ClusterFolder, FolderError, FolderState, NodePlan, PresentNode, Register, split_address};
 use aegis_offline::{SavedMember, StoredData, restores_before};
 use jiff::Timestamp;
 
@@ -12,41 +12,35 @@ use super::RestoreArgs;
 use super::inventory::Demand;
 use super::site::NodeSite;
 use super::sources::RestoreSources;
-use super::successors::Successors;
 use crate::connection::context::Context;
 use crate::operator::machines::survey::all_answers;
-use crate::terminal::console::plain;
+use crate::operator::machines::through::NoAnswer;
+use crate::operator::running::{self, AnsweringNodes};
 use crate::terminal::failure::{Exit, Failure};
 
-/// A node may know of this many more restores than the operator's folder and the backups.
-const UNKNOWN_RESTORES_MAX: u64 = 100;
-/// A data folder needs this much beside its tables.
-const FILES_BYTES: u64 = 4 << 20;
-
-/// Returns the nodes with their sites, and adds the data and the settings that it finds to `sources`.
+/// Returns the nodes of the restored cluster, and the machine of each. Adds the settings that it finds to `sources`.
 pub(super) fn survey(
     context: &mut Context<'_>,
     args: &RestoreArgs,
     folder: &ClusterFolder,
     sources: &mut RestoreSources,
-) -> Result<(Successors, Vec<NodeSite>), Failure> {
+) -> Result<(Successors, Vec<(NodeSite, FolderState)>), Failure> {
     let (through, register) = (args.own.through.as_deref(), folder.register()?);
     let members = match args.new.hosts.is_empty() {
-        true => last_members(context, args, folder, sources)?,
+        true => last_members(context, args, (folder, &register), sources)?,
         false if args.from_nodes => sources.members.clone(),
         false => sources.backup.summary.members.clone(),
     };
     let is_same = |id, address: &str| members.iter().any(|it| it.id == id && it.api_address == address);
     sources.old.add_register(&register, is_same);
-    sources.old.restores = sources.old.restores.max(register.restores);
-    let mut successors = Successors::plan(&args.new, &members, &sources.old.facts)?;
+    let mut successors = Successors::plan(args.new.choice(), &members, &sources.old.facts)?;
     // With other hosts, the folders on this machine may be those of a cluster that is meant to stay.
     let creates_all = through.is_none()
         && !args.new.hosts.is_empty()
         && !was_interrupted(folder, &successors.members(), register.restores)?;
     let mut sites = Vec::new();
     for node in &successors.nodes {
-        let site = NodeSite::of(through, folder, node.id, &node.host)?;
+        let site = NodeSite::of(context, through, folder, node.id, &node.host)?;
         if sites.contains(&site) {
             let what = format_args!("two nodes are on {}, but --through reaches one folder on each host", site);
             return Err(Failure::say(Exit::Usage, what).advise("give each node a --host of its own"));
@@ -67,7 +61,6 @@ pub(super) fn survey(
         {
             return Err(FolderError::Occupied(dir.clone()).into());
         }
-        learn(sources, site, state)?;
     }
     let known = members.iter().map(|it| it.id).chain(register.nodes.into_keys());
     successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
@@ -76,14 +69,28 @@ pub(super) fn survey(
     for (node, state) in successors.nodes.iter_mut().zip(&states) {
         node.own_seat_key = state.key_among(seats);
     }
-    sources.old.known_at = sources.backup.summary.last_write_at.parse::<Timestamp>().ok().map(Into::into);
-    sources.add_inventory(&mut context.console, &sites, args.believes_nodes())?;
-    let reports = sites.iter().zip(states).filter_map(|(site, state)| {
-        let PresentNode { id, settings, admin_token_check, .. } = state.node?;
+    let machines = Vec::from_iter(sites.into_iter().zip(states));
+    let old = &mut sources.old;
+    old.known_at = sources.backup.summary.last_write_at.parse::<Timestamp>().ok().map(Into::into);
+    old.machines.extend(machines.iter().map(|(site, state)| (site.to_string(), state.authorities.clone())));
+    let reports = machines.iter().filter_map(|(site, state)| {
+        let PresentNode { id, settings, admin_token_check, .. } = state.node.clone()?;
         Some(SettingsReport { node: id, source: site.to_string(), settings, admin_token_check })
     });
-    sources.old.settings.add(reports.collect());
-    Ok((successors, sites))
+    old.settings.add(reports.collect());
+    Ok((successors, machines))
+}
+
+/// Asks the nodes that the operator's folder knows, and those at the addresses of these members.
+pub(super) async fn running_nodes(
+    context: &Context<'_>,
+    folder: &ClusterFolder,
+    members: [&[SavedMember]; 2],
+) -> Result<RunningNodes, Failure> {
+    let nodes = members.into_iter().flatten().filter_map(|it| NodePlan::at(it.id, &it.api_address, None));
+    let further = BTreeSet::from_iter(nodes.map(|node| node.endpoint()));
+    let AnsweringNodes { statuses, refusing, .. } = running::answering(context, folder, further).await?;
+    Ok(RunningNodes { statuses: statuses.into_iter().map(|it| it.value).collect(), refusing })
 }
 
 /// Returns true if the last restore has created the first of these nodes on this machine, but not the last one.
@@ -91,12 +98,12 @@ fn was_interrupted(folder: &ClusterFolder, members: &[SavedMember], restores: u6
     let [first, .., last] = members else {
         return Ok(false);
     };
-    let state = NodeSite::Local(folder.node(first.id)).ask_state(Duration::ZERO)?.unwrap_or_default();
+    let state = NodeSite::Local(folder.node(first.id)).ask_state()?.unwrap_or_default();
     let is_restored = |it: &StoredData| it.members == members && restores_before(it.position.index) == restores;
     Ok(restores > 0 && !folder.node(last.id).exists() && state.data.iter().any(is_restored))
 }
 
-fn name_hosts(sites: &[NodeSite], answers: &[Result<FolderState, String>]) -> Option<String> {
+fn name_hosts(sites: &[NodeSite], answers: &[Result<FolderState, NoAnswer>]) -> Option<String> {
     let options = sites.iter().zip(answers).map(|(site, answer)| match site {
         NodeSite::Local(_) => None,
         NodeSite::Remote(remote) => Some(format!(" --host {}", if answer.is_ok() { &remote.host } else { "NEW" })),
@@ -104,80 +111,25 @@ fn name_hosts(sites: &[NodeSite], answers: &[Result<FolderState, String>]) -> Op
     Some(format!("to use other machines, name all hosts:{}", options.collect::<Option<String>>()?))
 }
 
-fn learn(sources: &mut RestoreSources, site: &NodeSite, state: &FolderState) -> Result<(), Failure> {
-    let (old, cluster, name) = (&mut sources.old, sources.backup.summary.cluster_id, site.to_string());
-    old.warnings.extend(state.warnings.iter().map(|it| format!("{name}: {}", plain(it))));
-    let of_data = state.newest(cluster).map(|it| restores_before(it.position.index));
-    let restores = of_data.max(state.node.as_ref().map(|it| it.last_restore)).unwrap_or(0);
-    if restores > old.restores.saturating_add(UNKNOWN_RESTORES_MAX) {
-        let what = format_args!("{name} claims {restores} earlier restores; nothing was changed");
-        return Err(Failure::say(Exit::Negative, what).advise("move its files away, so that it gets a new node"));
-    }
-    old.restores = old.restores.max(restores);
-    let needed = sources.backup.summary.bytes + FILES_BYTES;
-    if let Some(free) = state.free_bytes.filter(|free| *free < needed) {
-        let (free, needed) = (free >> 20, needed.div_ceil(1 << 20));
-        let what = format_args!(
-            "{name} has {free} MiB free, but the restored data needs about {needed} MiB; nothing was changed"
-        );
-        return Err(Failure::say(Exit::Failed, what).advise("free some space there, or enlarge the disk"));
-    }
-    old.machines.push((name.clone(), state.authorities.clone()));
-    let Some(node) = &state.node else {
-        return Ok(());
-    };
-    if node.cluster_id != cluster {
-        let what = format_args!(
-            "{name} has node {} of cluster {}, not of {cluster}; nothing was changed",
-            node.id, node.cluster_id
-        );
-        return Err(Failure::say(Exit::Failed, what));
-    }
-    if node.is_running {
-        old.warnings.push(format!("node {} runs, so its data was not compared. Stop it before a restore.", node.id));
-    }
-    Ok(())
-}
-
-/// Returns the members that the cluster had at its end. The operator's folder must confirm those that the backup lacks,
-/// since a dishonest node could name a machine of its own.
 fn last_members(
     context: &mut Context<'_>,
     args: &RestoreArgs,
-    folder: &ClusterFolder,
+    (folder, register): (&ClusterFolder, &Register),
     sources: &mut RestoreSources,
 ) -> Result<Vec<SavedMember>, Failure> {
-    let (register, summary) = (folder.register()?, &sources.backup.summary);
-    let is_confirmed = |member: &SavedMember| {
-        let place = (&member.api_address, Some(&member.peer_address));
-        let mut saved = sources.members.iter().filter(|it| it.id == member.id);
-        saved.any(|it| (&it.api_address, Some(&it.peer_address)) == place)
-            || register.nodes.get(&member.id).is_some_and(|it| (&it.api_address, it.peer_address.as_ref()) == place)
-    };
-    let confirmed = sources.later.iter().rfind(|it| it.members.iter().all(is_confirmed));
-    let (members, index) = confirmed.map_or((&sources.members, summary.index), |it| (&it.members, it.index));
-    let mut reports = BTreeMap::<_, usize>::new();
-    let sites = members.iter().filter(|_| args.believes_nodes()).map(|member| {
+    let known =
+        KnownMembers { source: &sources.backup.summary, saved: &sources.members, later: &sources.later, register };
+    let sites = known.of_backups().0.iter().filter(|_| args.believes_nodes()).map(|member| {
         let (host, _) = split_address(&member.api_address).unwrap_or_default();
-        NodeSite::of(args.own.through.as_deref(), folder, member.id, host)
+        NodeSite::of(context, args.own.through.as_deref(), folder, member.id, host)
     });
+    let sites = sites.collect::<Result<Vec<_>, _>>()?;
     // A machine that does not answer may have been replaced.
-    for state in
-        sources.inventory.ask(context, &sites.collect::<Result<Vec<_>, _>>()?, Demand::Nothing)?.into_iter().flatten()
-    {
-        if let Some(data) = state.newest(summary.cluster_id).filter(|it| it.position.index >= index) {
-            *reports.entry(data.members.clone()).or_default() += 1;
-        }
-    }
-    let total: usize = reports.values().sum();
-    // A single node must not make itself the only voter.
-    let voters = |members: &[SavedMember]| members.iter().filter(|it| it.voter).count();
-    let agreed = reports.iter().find(|(reported, count)| {
-        2 * **count > total && (**count > 1 || voters(reported) >= voters(members)) && reported.iter().all(is_confirmed)
-    });
-    if agreed.is_none() && total > 0 {
+    let states = sources.inventory.ask(context, &sites, Demand::Nothing)?;
+    let (members, is_disputed) = known.at_the_end(&Vec::from_iter(states.into_iter().flatten()));
+    if is_disputed {
         let warning = "the data disagrees on which nodes the cluster has. If the nodes above are wrong, restore with a --host for each.";
         sources.old.warnings.push(warning.to_owned());
     }
-    Ok(agreed.map_or(members, |(reported, _)| reported).clone())
+    Ok(members)
 }

@@ -29,8 +29,10 @@ pub(super) fn find(
     let number = named.parse().ok();
     let site = match (number, through) {
         (Some(id), None) => NodeSite::Local(folder.node(id)),
-        (Some(id), _) => NodeSite::of(through, folder, id, &recorded_host(context, folder, id).map_err(missing)?)?,
-        (None, Some(_)) => NodeSite::of(through, folder, 0, named)?,
+        (Some(id), _) => {
+            NodeSite::of(context, through, folder, id, &recorded_host(context, folder, id).map_err(missing)?)?
+        }
+        (None, Some(_)) => NodeSite::of(context, through, folder, 0, named)?,
         (None, None) => return Err(missing(format!("{named} is not the number of a node"))),
     };
     let state = inventory.require(context, &site)?;

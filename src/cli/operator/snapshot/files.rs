@@ -1,10 +1,10 @@
 //! The files that belong to a backup.
 
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use aegis_crypto::Digest;
-use aegis_offline::{deleted_drafts, erased_texts};
+use aegis_offline::{BackupOrigin, deleted_drafts, erased_texts};
 
 use crate::operator::backup_paths::{drafts_file, settings_file};
 
@@ -28,7 +28,7 @@ pub(super) fn of_backup(snapshot: &Path, cluster: Digest) -> io::Result<Vec<Back
         own(drafts_file(snapshot)),
         own(settings_file(snapshot)),
         own(snapshot.to_owned()),
-        own(origin_file(snapshot)),
+        own(BackupOrigin::file_of(snapshot)),
     ] {
         if file.path.try_exists()? {
             existing.push(file);
@@ -37,6 +37,6 @@ pub(super) fn of_backup(snapshot: &Path, cluster: Digest) -> io::Result<Vec<Back
     Ok(existing)
 }
 
-pub(super) fn origin_file(snapshot: &Path) -> PathBuf {
-    snapshot.with_extension("origin.json")
+pub(super) fn remove_backup(snapshot: &Path, cluster: Digest) -> io::Result<()> {
+    of_backup(snapshot, cluster)?.into_iter().filter(|it| !it.is_shared).try_for_each(|it| fs::remove_file(it.path))
 }

@@ -9,7 +9,6 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use aegis_client::AnswerStream;
-use aegis_client::download::Download;
 use aegis_crypto::Digest;
 use sha2::{Digest as _, Sha256};
 use tokio::io::AsyncWriteExt as _;
@@ -99,9 +98,10 @@ pub(super) struct FilteredFile {
 }
 
 impl FilteredFile {
-    pub(super) fn start(download: &Download, program: &[String], patience: Duration) -> Result<Self, Failure> {
-        let filter = program.split_first().map(|program| Filter::start(program, download.file()?, patience));
-        Ok(Self { file: download.file()?, filter: filter.transpose()?, is_broken: false })
+    pub(super) fn start(file: &File, program: &[String], patience: Duration) -> Result<Self, Failure> {
+        let handle = || file.try_clone().map_err(Failure::context("cannot write the backup"));
+        let filter = program.split_first().map(|program| Filter::start(program, handle()?, patience));
+        Ok(Self { file: handle()?, filter: filter.transpose()?, is_broken: false })
     }
 
     /// Returns true if bytes could not be written.

@@ -53,7 +53,7 @@ impl BackupReceiver<'_> {
         context: &mut Context<'_>,
         download: Download,
     ) -> Result<ReceivedBackup, Failure> {
-        let mut file = OneFile::new(FilteredFile::start(&download, self.program, self.patience)?, self.source);
+        let mut file = OneFile::new(FilteredFile::start(&download.file()?, self.program, self.patience)?, self.source);
         let mut parts = Vec::new();
         if let Some(stream) = self.request_drafts().await.transpose() {
             let count = context.console.byte_count("drafts");

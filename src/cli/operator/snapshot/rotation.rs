@@ -1,54 +1,19 @@
-//! A folder of backups: the names of its files, the record of where each came from, and the removal of old ones.
-//!
-//! A backup in one file names its own cluster, unless it is encrypted. That of any other is recorded in a file beside it.
-//! A backup of unknown origin is never removed.
+//! The names of the backups in a folder, and the removal of old ones. A backup of unknown origin is never removed.
 
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_offline::BackupHead;
-use serde::{Deserialize, Serialize};
+use aegis_offline::{BackupOrigin, ONE_FILE, SNAPSHOT};
 
-use super::files::{self, origin_file};
-use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
-use crate::terminal::failure::Failure;
+use super::files;
 
 /// The file name of a snapshot is this prefix, the time, and an extension. So the names sort by time.
 const PREFIX: &str = "aegis-";
 /// The length of the time in a file name, such as `20270131T030000Z`.
 const TIME_CHARS: usize = 16;
-
-/// Where a snapshot came from.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(super) struct BackupOrigin {
-    pub(super) cluster_id: Digest,
-    pub(super) incarnation: u64,
-    /// Whether the snapshot may lack acknowledged writes.
-    pub(super) stale: bool,
-    /// The size of the file. If the file has another size now, this record does not describe it.
-    pub(super) bytes: u64,
-}
-
-impl BackupOrigin {
-    pub(super) fn write(&self, snapshot: &Path) -> Result<(), Failure> {
-        let text = serde_json::to_string(self).map_err(Failure::failed)?;
-        secret::replace(&origin_file(snapshot), &format!("{text}\n")).map_err(Failure::failed)
-    }
-
-    /// Returns `None` if the record is missing, unreadable, or describes another file.
-    pub(super) fn read(snapshot: &Path) -> Option<Self> {
-        let bytes = fs::metadata(snapshot).ok()?.len();
-        if let Ok(BackupHead { cluster_id, incarnation, stale, .. }) = BackupHead::read(snapshot) {
-            return Some(Self { cluster_id, incarnation, stale, bytes });
-        }
-        let origin: Self = serde_json::from_slice(&fs::read(origin_file(snapshot)).ok()?).ok()?;
-        (bytes == origin.bytes).then_some(origin)
-    }
-}
 
 /// Returns the path for a new snapshot. If this second has one already, it waits for the next.
 pub(super) async fn next_file(folder: &Path) -> PathBuf {
@@ -87,40 +52,36 @@ pub(super) fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> io::Result
         if kept < keep {
             kept += u16::from(!found.stale);
         } else {
-            for file in files::of_backup(&snapshot, found.cluster_id)? {
-                if !file.is_shared {
-                    fs::remove_file(file.path)?;
-                }
-            }
+            files::remove_backup(&snapshot, found.cluster_id)?;
             rotated.removed.push(snapshot);
         }
     }
     Ok(rotated)
 }
 
+/// Returns true if the file was named by [`next_file`], and not by the operator.
+pub(super) fn has_dated_name(path: &Path) -> bool {
+    let parts = path.file_name().and_then(|name| name.to_str()?.strip_prefix(PREFIX)?.split_once('.'));
+    parts.is_some_and(|(time, extension)| time.len() == TIME_CHARS && [SNAPSHOT, ONE_FILE].contains(&extension))
+}
+
 fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut snapshots = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        let name = path.file_name().and_then(|name| name.to_str());
-        let parts = name.and_then(|name| name.strip_prefix(PREFIX)?.split_once('.'));
-        if parts.is_some_and(|(time, extension)| time.len() == TIME_CHARS && [SNAPSHOT, ONE_FILE].contains(&extension))
-        {
-            snapshots.push(path);
-        }
-    }
+    let mut snapshots = fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    snapshots.retain(|path| has_dated_name(path));
     snapshots.sort_unstable_by(|one, other| other.cmp(one));
     Ok(snapshots)
 }
 
 #[cfg(test)]
 mod tests {
+    use aegis_crypto::Digest;
     use aegis_offline::erased_texts;
 
     use super::*;
     use crate::operator::backup_paths::drafts_file;
 
-    const OURS: BackupOrigin = BackupOrigin { cluster_id: Digest::ZERO, incarnation: 1, stale: false, bytes: 4 };
+    const OURS: BackupOrigin =
+        BackupOrigin { cluster_id: Digest::ZERO, incarnation: 1, stale: false, bytes: 4, index: 0, saved_at: None };
 
     /// Saves one snapshot a day, and rotates for that of the day `new`. Returns the days that were removed, and those of
     /// unknown origin.
@@ -148,7 +109,7 @@ mod tests {
         for (day, file) in (0..origins.len()).map(file).enumerate() {
             assert_eq!(drafts_file(&file).exists(), file.exists() && day % 2 == 0);
             assert_eq!(file.exists(), !removed.contains(&file));
-            assert!(file.exists() || !origin_file(&file).exists());
+            assert!(file.exists() || !BackupOrigin::file_of(&file).exists());
         }
         [removed, unknown].map(|files| {
             let days = (0..origins.len()).filter(|day| files.contains(&file(*day)));

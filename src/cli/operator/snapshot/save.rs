@@ -5,15 +5,21 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use aegis_answers::cluster::BackupReport;
 use aegis_client::download::Download;
+use aegis_client::readings::PATIENCE;
+use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
+use aegis_offline::{BackupOrigin, FullBackup};
 use clap::Args;
+use futures::future::join_all;
+use jiff::Timestamp;
 use serde::Serialize;
 
 use super::files;
 use super::receiving::{BackupReceiver, ReceivedBackup, SavedContent};
-use super::rotation::{self, BackupOrigin};
+use super::rotation;
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
 use crate::connection::context::Context;
@@ -39,23 +45,30 @@ pub(crate) struct SaveArgs {
     /// Ask the node for drafts, comments and shared state, even if it says that it has none
     #[arg(long, hide_short_help = true)]
     drafts: bool,
+    #[command(flatten)]
+    transfer: TransferArgs,
+}
+
+/// The way of a backup to the disk, and to another machine.
+#[derive(Clone, Debug, Args)]
+pub(super) struct TransferArgs {
     /// A shell command that stores a file elsewhere, such as 'rclone rcat --size {bytes} s3:backups/{name}'
     ///
     /// The command runs once for each file of the backup, and reads the file from its standard input. {name} stands for
     /// the file's name, and {bytes} for its size. The backup counts, and older ones are removed, only if all files were
     /// uploaded.
     #[arg(long, value_name = "COMMAND")]
-    upload: Option<UploadCommand>,
+    pub(super) upload: Option<UploadCommand>,
     /// Fail if the node, the program or the upload makes no progress for this long, in seconds or like 10m
     #[arg(long, seconds(1..=u32::MAX.into()), default_value_t = 600, hide_short_help = true)]
     stall_timeout: u64,
-    /// A program that changes the snapshot on its way to the file, such as `-- age -r age1...`, which encrypts it
+    /// A program that changes each file on its way to the disk, such as `-- age -r age1...`, which encrypts it
     #[arg(last = true, value_name = "PROGRAM")]
-    through: Vec<String>,
+    pub(super) through: Vec<String>,
 }
 
-impl SaveArgs {
-    fn patience(&self) -> Duration {
+impl TransferArgs {
+    pub(super) fn patience(&self) -> Duration {
         Duration::from_secs(self.stall_timeout)
     }
 }
@@ -81,43 +94,21 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
             return Err(Failure::say(Exit::Usage, missing));
         }
     };
-    if args.upload.is_some() {
+    let transfer = &args.transfer;
+    if transfer.upload.is_some() {
         upload::plain_name(&file)?;
     }
     // A backup covers all spaces, and so does its list of erased texts.
     context.global.space = None;
     // `--stale` applies only if no node is up to date.
     let allows_stale = std::mem::take(&mut context.global.stale);
-    let client = context.client()?.with_stall_timeout(args.patience());
-    let download = Download::begin(&file)?;
-    let receiving = async {
-        let client = client.without_outdated().await?.unwrap_or(client);
-        let source = SnapshotSource::choose(context, &client, allows_stale).await?;
-        let receiver = BackupReceiver {
-            client: &client,
-            source: &source,
-            file: &file,
-            program: &args.through,
-            patience: args.patience(),
-            wants_drafts: args.drafts,
-        };
-        let received = receiver.receive(context, download).await?;
-        Ok((source, received))
-    };
-    let (source, ReceivedBackup { content, parts }) = unless_stopped(receiving, "nothing was saved").await?;
-
-    let unreadable = Failure::context(format!("cannot read {}", file.display()));
-    let origin = BackupOrigin {
-        cluster_id: source.status.cluster_id,
-        incarnation: source.status.incarnation,
-        stale: source.is_stale,
-        bytes: fs::metadata(&file).map_err(unreadable)?.len(),
-    };
-    if args.into.is_some() && BackupOrigin::read(&file).is_none() {
-        origin.write(&file)?;
+    let (source, origin, ReceivedBackup { content, parts }) =
+        receive(context, transfer, &file, (allows_stale, args.drafts)).await?;
+    if args.into.is_some() {
+        record_origin(&file, &origin)?;
     }
     // Even an incomplete backup is worth more on another machine.
-    let uploading = upload_all(context, args, &file, source.status.cluster_id);
+    let uploading = upload_all(context, transfer, &file, origin.cluster_id);
     let uploaded = unless_stopped(uploading, "the upload is incomplete").await;
 
     let incomplete = |failure: Failure, missing: &str| {
@@ -130,43 +121,103 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         saved.map_err(|it| incomplete(it, &format!("not {}", part.name())))?;
     }
     let uploaded = uploaded.map_err(|it| incomplete(it, "not all files are uploaded"))?;
-    for note in conclude(&source, args, &file, &origin).await? {
-        context.console.note(note);
+    if source.is_stale {
+        context.console.warn(format_args!(
+            "no leader has confirmed the state of {}, so this snapshot may lack acknowledged writes. It \
+             does not count as a backup, and no older one was removed.",
+            source.endpoint
+        ));
+    } else {
+        report(context, &origin).await?;
+        if args.into.is_some() {
+            rotate(&file, &origin, args.keep)?.into_iter().for_each(|note| context.console.note(note));
+        }
     }
     let files = files::of_backup(&file, origin.cluster_id).map_err(Failure::context("cannot look for the lists"))?;
     let lists = files.into_iter().filter(|it| it.is_shared).map(|it| it.path).collect();
     let saved = SavedSnapshot { content, stale: origin.stale, lists, uploaded };
-    show(context, &file, &origin, saved, &args.through)
+    show(context, &file, &origin, saved, &transfer.through)
 }
 
-/// Reports a complete backup and removes old ones, unless it is stale. Returns what to tell the user about it.
-async fn conclude(
-    source: &SnapshotSource,
-    args: &SaveArgs,
+/// Does a follower's next step: it uploads the `unstored` backup, or else saves a new one. So a store that is down does not
+/// fill the folder with backups.
+pub(super) async fn save_or_upload(
+    context: &mut Context<'_>,
+    transfer: &TransferArgs,
+    dir: &Path,
+    unstored: Option<FullBackup>,
+) -> Result<FullBackup, Failure> {
+    if let Some(backup) = unstored {
+        upload_all(context, transfer, &backup.path, backup.origin.cluster_id).await?;
+        return report(context, &backup.origin).await.map(|()| backup);
+    }
+    let path = rotation::next_file(dir).await;
+    let (_, origin, received) = receive(context, transfer, &path, (false, false)).await?;
+    record_origin(&path, &origin)?;
+    for (part, saved) in received.parts {
+        if let Err(failure) = saved {
+            context.console.warn(format_args!("{} lacks {}: {failure}", path.display(), part.name()));
+        }
+    }
+    if transfer.upload.is_none() {
+        report(context, &origin).await?;
+    }
+    Ok(FullBackup { path, origin })
+}
+
+async fn receive(
+    context: &mut Context<'_>,
+    transfer: &TransferArgs,
     file: &Path,
-    origin: &BackupOrigin,
-) -> Result<Vec<String>, Failure> {
-    if source.is_stale {
-        return Ok(vec![format!(
-            "warning: no leader has confirmed the state of {}, so this snapshot may lack acknowledged writes. It \
-             does not count as a backup, and no older one was removed.",
-            source.endpoint
-        )]);
+    (allows_stale, wants_drafts): (bool, bool),
+) -> Result<(SnapshotSource, BackupOrigin, ReceivedBackup), Failure> {
+    let (patience, saved_at) = (transfer.patience(), Timestamp::now());
+    let client = context.client()?.with_stall_timeout(patience);
+    let download = Download::begin(file)?;
+    let receiving = async {
+        let client = client.without_outdated().await?.unwrap_or(client);
+        let source = SnapshotSource::choose(context, &client, allows_stale).await?;
+        let program = &transfer.through;
+        let receiver = BackupReceiver { client: &client, source: &source, file, program, patience, wants_drafts };
+        let received = receiver.receive(context, download).await?;
+        Ok((source, received))
+    };
+    let (source, received) = unless_stopped(receiving, "nothing was saved").await?;
+    let origin = BackupOrigin {
+        cluster_id: source.status.cluster_id,
+        incarnation: source.status.incarnation,
+        stale: source.is_stale,
+        bytes: fs::metadata(file).map_err(Failure::context(format!("cannot read {}", file.display())))?.len(),
+        index: source.index_min,
+        saved_at: Some(saved_at),
+    };
+    Ok((source, origin, received))
+}
+
+fn record_origin(file: &Path, origin: &BackupOrigin) -> Result<(), Failure> {
+    if BackupOrigin::read(file).is_none() { origin.write(file).map_err(Failure::failed) } else { Ok(()) }
+}
+
+/// Tells every node that a backup is checked and stored.
+async fn report(context: &mut Context<'_>, origin: &BackupOrigin) -> Result<(), Failure> {
+    let report =
+        BackupReport { incarnation: Some(origin.incarnation), index: Some(origin.index), ..BackupReport::default() };
+    if let Err(error) = report_to_all(&context.client()?, report).await {
+        context.console.warn(format_args!("the backup is saved, but the nodes' metrics do not show it: {error}"));
     }
-    let mut notes = Vec::new();
-    if let Err(error) = source.report_saved().await {
-        notes.push(format!("warning: the backup is saved, but the node's metrics do not show it: {error}"));
-    }
-    if args.into.is_some() {
-        notes.extend(rotate(file, origin, args.keep)?);
-    }
-    Ok(notes)
+    Ok(())
+}
+
+/// Fails only if no node takes the report.
+pub(in crate::operator) async fn report_to_all(client: &Client, report: BackupReport) -> Result<(), ClientError> {
+    let sent = client.endpoints().map(|it| async move { client.only(it, PATIENCE)?.send_backup_report(report).await });
+    join_all(sent).await.into_iter().map(|sent| sent.map(drop)).reduce(Result::or).unwrap_or(Ok(()))
 }
 
 /// Uploads the files of a backup, if the user has asked for it. Returns their names.
 async fn upload_all(
     context: &mut Context<'_>,
-    args: &SaveArgs,
+    args: &TransferArgs,
     snapshot: &Path,
     cluster: Digest,
 ) -> Result<Vec<String>, Failure> {
@@ -177,7 +228,7 @@ async fn upload_all(
     let unreadable = Failure::context(format!("cannot read {folder}"));
     let mut names = Vec::new();
     for file in files::of_backup(snapshot, cluster).map_err(unreadable)? {
-        let uploading = command.upload(&mut context.console, &file.path, args.patience());
+        let uploading = command.upload(Some(&mut context.console), &file.path, args.patience());
         uploading.await?;
         names.push(upload::plain_name(&file.path)?.to_owned());
     }

@@ -113,11 +113,6 @@ impl SnapshotSource {
     pub(super) async fn request_deletions(&self) -> Result<AnswerStream, ClientError> {
         self.node.draft_deletions().await
     }
-
-    /// Tells the node that the backup is checked and on disk, which renews the metric behind the alert about backups.
-    pub(super) async fn report_saved(&self) -> Result<(), ClientError> {
-        self.node.report_backup().await.map(drop)
-    }
 }
 
 fn known_index(index: Option<u64>, endpoint: &str) -> Result<u64, ClientError> {

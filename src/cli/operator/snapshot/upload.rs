@@ -39,8 +39,13 @@ impl FromStr for UploadCommand {
 }
 
 impl UploadCommand {
-    /// Uploads one file. Fails if the command neither reads nor ends for the time `patience`.
-    pub(super) async fn upload(&self, console: &mut Console, path: &Path, patience: Duration) -> Result<(), Failure> {
+    /// Uploads one file. Fails if the command neither reads nor ends for the time `patience`. A console shows the progress.
+    pub(super) async fn upload(
+        &self,
+        console: Option<&mut Console>,
+        path: &Path,
+        patience: Duration,
+    ) -> Result<(), Failure> {
         let name = plain_name(path)?;
         let unreadable = || Failure::context(format!("cannot read {}", path.display()));
         let mut file = File::open(path).map_err(unreadable())?;
@@ -51,14 +56,14 @@ impl UploadCommand {
         // The messages do not repeat the command, since it may contain a password.
         let failed =
             |reason: String| Failure::say(Exit::Failed, format_args!("cannot upload {name}: the command {reason}"));
-        let mut bar = console.progress(&format!("uploading {name}"), bytes);
+        let mut bar = console.map(|it| it.progress(&format!("uploading {name}"), bytes));
         let (mut read, mut advanced) = (0, Instant::now());
         loop {
             let ended = running.end_within(WATCH_INTERVAL).await?;
             let position = file.stream_position().map_err(unreadable())?;
             if position != read {
                 (read, advanced) = (position, Instant::now());
-                bar.at(read);
+                bar.iter_mut().for_each(|bar| bar.at(read));
             }
             match ended {
                 Some(status) if !status.success() => {

@@ -17,6 +17,20 @@ pub fn audit(archive: &dyn Archive, from: u64, limit: usize) -> Result<Page<Audi
     })
 }
 
+/// Returns the number of audit entries that the log entries up to `index` have made.
+pub fn audit_entries_until(archive: &dyn Archive, index: u64) -> Result<u64, ArchiveError> {
+    let (mut low, mut high) = (0, super::core(archive)?.audit_entries);
+    while low < high {
+        let middle = low.midpoint(high);
+        if AuditEntry::read(archive, middle)?.is_some_and(|entry| entry.index.0 <= index) {
+            low = middle.saturating_add(1);
+        } else {
+            high = middle;
+        }
+    }
+    Ok(low)
+}
+
 /// The result of verifying the whole audit log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditVerdict {

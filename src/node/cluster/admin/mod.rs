@@ -96,10 +96,10 @@ impl Admin {
             AdminRequest::V1(command) => (command, None),
             AdminRequest::V2(command, token) => (command, Some(token)),
         };
-        tracing::info!(
-            target: targets::ADMIN, from = from.node_id.get(), order = ?command,
-            "command from a peer"
-        );
+        // Every request for the status asks the leader for the members.
+        if !matches!(command, AdminCommand::Members) {
+            tracing::info!(target: targets::ADMIN, from = from.node_id.get(), order = ?command, "command from a peer");
+        }
         Ok(encode(&AdminResponse::V1(self.carry_out(token, command).await)))
     }
 

@@ -23,7 +23,6 @@ impl RaftObserver {
         this.leader_changes.absolute(0);
         this.appends_refused.absolute(0);
         catalogue::SNAPSHOT_LAST_SUCCESS.with([]).set(0.0);
-        catalogue::BACKUP_LAST_SUCCESS.with([]).set(0.0);
         this
     }
 }

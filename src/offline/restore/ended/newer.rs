@@ -99,13 +99,8 @@ impl LaterState {
         // The deletion of a space is repeated as a whole, so the changes in it do not matter.
         let spaces = &self.deleted_spaces();
         let [before, after] = &[before, &self.tables].map(|archive| WithoutSpaces { archive, owners: before, spaces });
-        let states = States { before, after };
-        let core = query::core(before)?;
         found.cancelled.clone_from(&self.cancelled);
-        rights::compare(states, &core, found)?;
-        approvals::compare(states, found)?;
-        spaces::compare(states, found)?;
-        decided::compare(states, genesis, found)?;
+        compare_states(States { before, after }, genesis, found)?;
         found.left.extend(audit::listed(self.uncompared.iter()));
         for table in Table::ALL {
             if let LaterRows::Named(words) = table.restore()
@@ -116,6 +111,17 @@ impl LaterState {
         }
         Ok(())
     }
+}
+
+pub(super) fn compare_states(
+    states: States<'_>,
+    genesis: &Genesis,
+    found: &mut LaterChanges,
+) -> Result<(), ArchiveError> {
+    rights::compare(states, &query::core(states.before)?, found)?;
+    approvals::compare(states, found)?;
+    spaces::compare(states, found)?;
+    decided::compare(states, genesis, found)
 }
 
 impl NewerData {

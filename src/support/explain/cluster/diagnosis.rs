@@ -196,11 +196,10 @@ impl Examination<'_> {
 
     fn backups(&self) -> Option<Finding> {
         let saved = self.highest(metrics::BACKUP_SAVED)?;
-        // A node knows only the backups since its start.
         let started = self.highest(metrics::STARTED)?;
-        let age_s = self.now.as_duration().as_secs_f64() - saved.max(started);
+        let age_s = self.now.as_duration().as_secs_f64() - if saved > 0.0 { saved } else { started };
         let days = age_s / DAY_S;
-        let problem = match saved > started {
+        let problem = match saved > 0.0 {
             _ if days <= BACKUP_DAYS => return None,
             true => format!("the newest backup is {days:.0} days old"),
             false => format!("no backup was saved for at least {days:.0} days"),

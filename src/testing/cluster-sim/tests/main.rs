@@ -24,6 +24,7 @@ mod levels;
 mod liars;
 mod lost_files;
 mod meetings;
+mod moments;
 mod recoveries;
 mod restores;
 mod results;

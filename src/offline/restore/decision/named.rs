@@ -1,21 +1,21 @@
 //! The members of a restore whose command line names them, by their numbers or by their configurations.
 
 use aegis_config::Config;
-use aegis_offline::SavedMember;
-use aegis_offline::folder::Register;
 
-use crate::terminal::failure::{Exit, Failure};
+use super::RestoreRefusal;
+use crate::SavedMember;
+use crate::folder::Register;
 
 /// Returns the members with these numbers. Each comes with whether it votes, unless it keeps its role.
-pub(super) fn members(
+pub fn named_members(
     named: impl IntoIterator<Item = (u64, Option<bool>)>,
     known: &[SavedMember],
     register: &Register,
-) -> Result<Vec<SavedMember>, Failure> {
+) -> Result<Vec<SavedMember>, RestoreRefusal> {
     let mut members: Vec<SavedMember> = Vec::new();
     for (id, voter) in named {
         if members.iter().any(|member| member.id == id) {
-            return Err(Failure::say(Exit::Usage, format_args!("node {id} is named twice")));
+            return Err(RestoreRefusal::NamedTwice(id));
         }
         let joined_later = || {
             let node = register.nodes.get(&id)?;
@@ -28,25 +28,21 @@ pub(super) fn members(
             })
         };
         let member = known.iter().find(|member| member.id == id).cloned();
-        let member = member.or_else(joined_later).ok_or_else(|| {
-            Failure::say(Exit::NotFound, format_args!("the snapshot does not know node {id}"))
-                .advise("name newer data that has the node with --newer")
-        })?;
+        let member = member.or_else(joined_later).ok_or(RestoreRefusal::UnknownNode(id))?;
         members.push(SavedMember { voter: voter.unwrap_or(member.voter), ..member });
     }
     Ok(members)
 }
 
 /// If all nodes are founding members, `cluster.members` describes them, since `aegis init --rebuild` may have changed it.
-pub(super) fn configured(configs: &[&Config], known: &[SavedMember]) -> Result<Vec<SavedMember>, Failure> {
+pub fn configured_members(configs: &[&Config], known: &[SavedMember]) -> Result<Vec<SavedMember>, RestoreRefusal> {
     let ids = Vec::from_iter(configs.iter().map(|it| it.node.id));
     if !configs.iter().all(|it| it.is_founding_member()) {
-        let named = members(ids.iter().map(|id| (*id, None)), known, &Register::default());
-        return named.map_err(|failure| failure.ending(Exit::Failed));
+        return named_members(ids.iter().map(|id| (*id, None)), known, &Register::default());
     }
     let founders = &configs[0].cluster.members;
     if configs.iter().any(|it| it.cluster.members != *founders) {
-        return Err(Failure::say(Exit::Failed, "the configurations have different `cluster.members`"));
+        return Err(RestoreRefusal::DifferentFounders);
     }
     let left =
         founders.iter().filter(|founder| ids.contains(&founder.id) || known.iter().any(|it| it.id == founder.id));

@@ -5,21 +5,21 @@ use std::collections::BTreeSet;
 use aegis_crypto::{Digest, Kid, SeatCount};
 
 /// The tables of one machine, as this machine has read them.
-pub(super) struct CandidateTables {
-    pub(super) digest: Digest,
-    pub(super) audit_entries: u64,
-    pub(super) committee: BTreeSet<Kid>,
+pub struct CandidateTables {
+    pub digest: Digest,
+    pub audit_entries: u64,
+    pub committee: BTreeSet<Kid>,
     /// The machine's seat, unless it doubts these tables.
-    pub(super) vouched_by: Option<Kid>,
+    pub vouched_by: Option<Kid>,
     /// The seats that have signed nothing that these tables lack.
-    pub(super) covers: BTreeSet<Kid>,
+    pub covers: BTreeSet<Kid>,
 }
 
 /// Returns the place of the newest tables that f + 1 seats have, and that cover all seats but f.
 ///
 /// One of f + 1 seats is honest, so the tables are true. And f + 1 honest seats have signed each certificate, so one of them
 /// is covered. Forged tables could name a small committee, so the largest one sets f.
-pub(super) fn confirmed(all: &[CandidateTables]) -> Option<usize> {
+pub fn confirmed(all: &[CandidateTables]) -> Option<usize> {
     let faults =
         |it: &CandidateTables| SeatCount::new(it.committee.len()).map_or(0, |seats| usize::from(seats.faults_max()));
     let liars = all.iter().map(faults).fold(1, usize::max);

@@ -1,30 +1,27 @@
 //! Gives the committee's seats to the nodes of a restore. A seat whose key is lost gets a new one.
 
-use std::path::PathBuf;
-
 use aegis_crypto::{Jwk, SeatCount, SecretKey};
-use aegis_files::secret;
 use aegis_ledger::SeatRecord;
-use aegis_offline::folder::{NodePlan, NodeSeating, SeatKey};
 use serde::Serialize;
 
-use crate::terminal::failure::{Exit, Failure};
+use super::RestoreRefusal;
+use crate::folder::{NodePlan, NodeSeating, SeatKey};
 
-pub(super) struct RestoredSeats {
+pub struct RestoredSeats {
     /// The keys for the nodes' folders.
-    pub(super) keys: Vec<SeatKey>,
+    pub keys: Vec<SeatKey>,
     /// The number of seats that have their old keys.
-    pub(super) kept: usize,
-    pub(super) lost: Vec<LostSeat>,
+    pub kept: usize,
+    pub lost: Vec<LostSeat>,
 }
 
-/// `files` have the keys that were saved.
-pub(super) fn assign(
+/// `saved` has the keys that the operator has kept, each with the name of its file.
+pub fn assign_seats(
     seats: &[SeatRecord],
-    files: &[PathBuf],
+    mut saved: Vec<(String, SecretKey)>,
     nodes: &mut [NodePlan],
-) -> Result<RestoredSeats, Failure> {
-    let (mut keys, mut saved) = (Vec::new(), read_keys(files)?);
+) -> Result<RestoredSeats, RestoreRefusal> {
+    let mut keys = Vec::new();
     for node in nodes.iter_mut() {
         if let Some(seat) = seats.iter().find(|seat| Some(seat.public_key) == node.own_seat_key) {
             saved.retain(|(_, key)| key.public() != *seat.public_key.public_key());
@@ -52,10 +49,10 @@ fn is_home(node: &NodePlan, seat: &str) -> bool {
 
 /// A seat whose key is lost, with the new key that its node got.
 #[derive(Debug, Serialize)]
-pub(super) struct LostSeat {
-    name: String,
+pub struct LostSeat {
+    pub name: String,
     node: u64,
-    public_key: Jwk,
+    pub public_key: Jwk,
 }
 
 impl LostSeat {
@@ -73,7 +70,7 @@ fn new_seat_keys(
     committee: SeatCount,
     kept: &[SeatKey],
     nodes: &mut [NodePlan],
-) -> Result<Vec<SeatKey>, Failure> {
+) -> Result<Vec<SeatKey>, RestoreRefusal> {
     let has_quorum = kept.len() >= usize::from(committee.quorum());
     let lost = seats.iter().map(|seat| seat.name.to_string());
     let mut lost: Vec<_> = lost.filter(|name| kept.iter().all(|key| key.seat_name() != name)).collect();
@@ -94,28 +91,17 @@ fn new_seat_keys(
     Ok(keys)
 }
 
-fn read_keys(files: &[PathBuf]) -> Result<Vec<(&PathBuf, SecretKey)>, Failure> {
-    let keys = files.iter().map(|file| {
-        let key = secret::read_key(file).map_err(Failure::failed)?;
-        Ok((file, key))
-    });
-    keys.collect()
-}
-
 /// Gives each key to the node with its seat's name, or else to the first node without a seat.
 fn seat_nodes(
     seats: &[SeatRecord],
-    keys: Vec<(&PathBuf, SecretKey)>,
+    keys: Vec<(String, SecretKey)>,
     nodes: &mut [NodePlan],
-) -> Result<Vec<SeatKey>, Failure> {
+) -> Result<Vec<SeatKey>, RestoreRefusal> {
     let mut found = Vec::new();
     for (file, key) in keys {
         let public = key.public();
         let seat = seats.iter().find(|seat| *seat.public_key.public_key() == public);
-        let seat = seat.ok_or_else(|| {
-            let reason = format_args!("{} is not the key of any seat in the committee", file.display());
-            Failure::say(Exit::Negative, reason)
-        })?;
+        let seat = seat.ok_or(RestoreRefusal::NoSeat(file))?;
         found.push((seat.name.to_string(), key));
     }
     // Seats with a node of the same name come first, so that no other seat takes that node.
@@ -125,37 +111,11 @@ fn seat_nodes(
         let own = nodes.iter().position(|node| is_home(node, &name) && node.own_seat_key.is_none());
         let place = own.or_else(|| nodes.iter().position(|node| !node.has_seat() && node.own_seat_key.is_none()));
         let node = place.and_then(|place| nodes.get_mut(place));
-        let node = node.filter(|node| !node.has_seat()).ok_or_else(|| {
-            let reason = format_args!("there are more seat keys than nodes, or two keys for the seat {name}");
-            Failure::say(Exit::Usage, reason)
-        })?;
+        let node = node.filter(|node| !node.has_seat()).ok_or_else(|| RestoreRefusal::NoNodeForSeat(name.clone()))?;
         node.seating = NodeSeating::One;
         given.push(SeatKey::of(node.id, name, key));
     }
     Ok(given)
-}
-
-/// Tells the operator how to have the new keys of seats approved.
-pub(super) fn lost_seats_text(seats: SeatCount, kept: usize, lost: &[LostSeat]) -> String {
-    let (count, quorum) = (seats.count(), seats.quorum());
-    if kept < usize::from(quorum) {
-        return format!(
-            "\nOnly {kept} of the committee's {count} seats have their keys, but {quorum} must sign: the committee \
-             can\ncertify nothing, not even a change of itself. If you can still save seat-key.pem from old \
-             nodes,\nremove the new nodes, and restore again with --seat-key, or with the keys on their machines.\nOtherwise start the \
-             nodes, and appoint a new committee with their new keys:\n  \
-             aegis committee found --out founding.json"
-        );
-    }
-    let mut text = format!(
-        "\n{kept} of the committee's {count} seats have their keys, which is enough to certify. The others got new \
-         keys,\nand can sign when the agents have approved them. Start the cluster, and propose each new key:"
-    );
-    for seat in lost {
-        let key = serde_json::to_string(&seat.public_key).expect("a public key is plain JSON");
-        text.push_str(&format!("\n  aegis committee rotate-key {} --public-key '{key}'", seat.name));
-    }
-    text
 }
 
 #[cfg(test)]
@@ -163,7 +123,7 @@ mod tests {
     use aegis_ledger::SeatName;
 
     use super::*;
-    use crate::operator::init::{Size, plan};
+    use crate::folder::{ClusterSize, plan_nodes};
 
     fn key(seed: u8) -> SecretKey {
         SecretKey::from_seed(&[seed; 32])
@@ -177,12 +137,11 @@ mod tests {
                 public_key: key(seed).public().into(),
             })
             .into();
-        let size = Size { voters: 3, witnesses: 0 };
+        let size = ClusterSize { voters: 3, witnesses: 0 };
         let hosts = ["a".to_owned()];
-        let file = PathBuf::from("k");
         let give = |seeds: &[u8]| {
-            let mut nodes = plan(size, &hosts, 8003).unwrap();
-            let keys = seeds.iter().map(|seed| (&file, key(*seed))).collect();
+            let mut nodes = plan_nodes(size, &hosts, 8003).unwrap();
+            let keys = seeds.iter().map(|seed| (String::new(), key(*seed))).collect();
             seat_nodes(&seats, keys, &mut nodes).map(|keys| {
                 let seated: Vec<_> = nodes.iter().map(NodePlan::has_seat).collect();
                 (keys.len(), seated)
@@ -191,35 +150,29 @@ mod tests {
         assert_eq!(give(&[2, 3, 1]).unwrap(), (3, vec![true; 3]));
         assert_eq!(give(&[2, 1]).unwrap(), (2, vec![true, true, false]));
         assert_eq!(give(&[3]).unwrap(), (1, vec![false, false, true]));
-        assert_eq!(give(&[9]).unwrap_err().exit(), Exit::Negative);
-        assert_eq!(give(&[1, 1]).unwrap_err().exit(), Exit::Usage);
+        assert!(matches!(give(&[9]), Err(RestoreRefusal::NoSeat(_))));
+        assert!(matches!(give(&[1, 1]), Err(RestoreRefusal::NoNodeForSeat(_))));
     }
 
     #[test]
-    fn a_seat_without_its_key_gets_a_new_one_and_the_command_to_propose_it() {
+    fn a_seat_without_its_key_gets_a_new_one() {
         let seats: Vec<SeatRecord> = (1..=4)
             .map(|number| SeatRecord {
                 name: format!("node-{number}").parse().unwrap(),
                 public_key: key(number).public().into(),
             })
             .collect();
-        let size = Size { voters: 3, witnesses: 1 };
+        let size = ClusterSize { voters: 3, witnesses: 1 };
         let committee = SeatCount::new(4).unwrap();
-        let file = PathBuf::from("k");
         let restore = |seeds: &[u8]| {
-            let mut nodes = plan(size, &["a".to_owned()], 8003).unwrap();
-            let keys = seeds.iter().map(|seed| (&file, key(*seed))).collect();
+            let mut nodes = plan_nodes(size, &["a".to_owned()], 8003).unwrap();
+            let keys = seeds.iter().map(|seed| (String::new(), key(*seed))).collect();
             let kept = seat_nodes(&seats, keys, &mut nodes).unwrap();
             let new = new_seat_keys(&seats, committee, &kept, &mut nodes).unwrap();
             assert!(nodes.iter().all(NodePlan::has_seat));
-            let lost: Vec<_> = new.iter().map(LostSeat::of).collect();
-            (lost.iter().map(|seat| seat.node).collect::<Vec<_>>(), lost_seats_text(committee, kept.len(), &lost))
+            Vec::from_iter(new.iter().map(|key| LostSeat::of(key).node))
         };
-        let (nodes, told) = restore(&[1, 2, 4]);
-        assert_eq!(nodes, [3]);
-        assert!(told.contains("aegis committee rotate-key node-3 --public-key '{\"crv\""), "{told}");
-        let (nodes, told) = restore(&[2, 4]);
-        assert_eq!(nodes, [1, 3]);
-        assert!(told.contains("aegis committee found --out"), "{told}");
+        assert_eq!(restore(&[1, 2, 4]), [3]);
+        assert_eq!(restore(&[2, 4]), [1, 3]);
     }
 }

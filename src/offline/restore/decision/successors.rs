@@ -2,28 +2,44 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_offline::SavedMember;
-use aegis_offline::folder::{FolderState, NodeJob, NodePlan, PresentNode, split_address};
+use aegis_answers::plain;
 use serde::Serialize;
 
-use super::NewNodes;
-use crate::operator::init::{Size, first_port, plan};
-use crate::operator::machines::node_options::check_one_for_each;
-use crate::operator::old_nodes::NodeFacts;
-use crate::terminal::console::plain;
-use crate::terminal::failure::{Exit, Failure};
+use super::RestoreRefusal;
+use crate::SavedMember;
+use crate::folder::{
+    ClusterSize, FolderState, NodeJob, NodePlan, PresentNode, check_one_for_each, first_port, plan_nodes, split_address,
+};
+
+/// The operator's choice of new hosts. Without any, the nodes keep their addresses.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct NodeChoice<'a> {
+    pub hosts: &'a [String],
+    pub nodes: Option<u64>,
+    pub witnesses: Option<u64>,
+    pub standbys: Option<u64>,
+    pub zones: &'a [String],
+    pub port: Option<u16>,
+}
+
+/// The facts about a node that a snapshot lacks.
+#[derive(Clone, Debug, Default)]
+pub struct NodeFacts {
+    pub job_without_vote: Option<NodeJob>,
+    pub zone: Option<String>,
+}
 
 /// A node of the restored cluster.
 #[derive(Debug, Serialize)]
-pub(super) struct Successor {
-    pub(super) id: u64,
-    pub(super) role: NodeJob,
+pub struct Successor {
+    pub id: u64,
+    pub role: NodeJob,
     zone: Option<String>,
     api_address: String,
     /// The node whose place it takes.
-    pub(super) predecessor: Option<SavedMember>,
+    pub predecessor: Option<SavedMember>,
     /// Whether the node has its configuration and its keys already.
-    pub(super) is_kept: bool,
+    pub is_kept: bool,
     #[serde(skip)]
     member: SavedMember,
 }
@@ -42,19 +58,19 @@ impl Successor {
     }
 }
 
-pub(super) struct Successors {
-    pub(super) nodes: Vec<NodePlan>,
-    pub(super) places: Vec<Successor>,
+pub struct Successors {
+    pub nodes: Vec<NodePlan>,
+    pub places: Vec<Successor>,
     /// The old nodes whose places no node takes.
     dropped: Vec<(NodeJob, SavedMember)>,
 }
 
 impl Successors {
-    pub(super) fn plan(
-        args: &NewNodes,
+    pub fn plan(
+        args: NodeChoice<'_>,
         members: &[SavedMember],
         facts: &BTreeMap<u64, NodeFacts>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, RestoreRefusal> {
         let mut old = jobs(members, facts, args.standbys);
         if args.hosts.is_empty() {
             return Self::at_old_addresses(old, facts);
@@ -72,7 +88,7 @@ impl Successors {
         let [(_, voters), ..] = counts;
         let witnesses = jobs.len() as u64 - voters;
         let port = args.port.unwrap_or_else(|| first_port(members.iter().map(|it| &it.api_address)));
-        let mut nodes = plan(Size { voters, witnesses }, &args.hosts, port)?;
+        let mut nodes = plan_nodes(ClusterSize { voters, witnesses }, args.hosts, port)?;
         check_one_for_each(&nodes, args.zones.len(), "zones", "--zone")?;
 
         let mut predecessors = vec![None; nodes.len()];
@@ -102,13 +118,12 @@ impl Successors {
     fn at_old_addresses(
         mut old: Vec<(NodeJob, SavedMember)>,
         facts: &BTreeMap<u64, NodeFacts>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, RestoreRefusal> {
         old.sort();
         let (mut nodes, mut places) = (Vec::new(), Vec::new());
         for (job, member) in old {
             let node = NodePlan::at(member.id, &member.api_address, Some(&member.peer_address));
-            let node = node
-                .ok_or_else(|| Failure::say(Exit::Failed, format_args!("node {} has no valid address", member.id)))?;
+            let node = node.ok_or(RestoreRefusal::NoAddress(member.id))?;
             let node = NodePlan { job, zone: facts.get(&member.id).and_then(|it| it.zone.clone()), ..node };
             places.push(Successor::new(&node, node.saved_member(), Some(member)));
             nodes.push(node);
@@ -118,19 +133,15 @@ impl Successors {
 
     /// Lets the nodes that are still on their machines keep their numbers and addresses. Those at new addresses then get
     /// numbers above `last_id`, for which no lost machine has a certificate.
-    pub(super) fn keep_present(
+    pub fn keep_present(
         &mut self,
         states: &[FolderState],
         known: &[SavedMember],
         last_id: u64,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), RestoreRefusal> {
         let mut taken = BTreeSet::new();
         if let Some(twice) = states.iter().flat_map(|it| &it.node).find(|it| !taken.insert(it.id)) {
-            return Err(Failure::say(
-                Exit::Failed,
-                format_args!("two machines have node {}; nothing was changed", twice.id),
-            )
-            .advise("check that --through has {host} or {name}"));
+            return Err(RestoreRefusal::FoundTwice(twice.id));
         }
         let highest = taken.last().map(|id| last_id.max(*id));
         let mut unused = highest.into_iter().flat_map(|id| id..=u64::MAX).skip(1);
@@ -153,25 +164,25 @@ impl Successors {
         Ok(())
     }
 
-    pub(super) fn is_kept(&self, id: u64) -> bool {
+    pub fn is_kept(&self, id: u64) -> bool {
         self.places.iter().any(|it| it.id == id && it.is_kept)
     }
 
     /// Returns the nodes that `cluster.members` names. A node without a vote that is named there is a witness.
-    pub(super) fn founders(&self) -> Vec<NodePlan> {
+    pub fn founders(&self) -> Vec<NodePlan> {
         let founders = self.nodes.iter().filter(|node| node.job <= NodeJob::Witness);
         founders.cloned().collect()
     }
 
-    pub(super) fn members(&self) -> Vec<SavedMember> {
+    pub fn members(&self) -> Vec<SavedMember> {
         self.places.iter().map(|place| place.member.clone()).collect()
     }
 
-    pub(super) fn predecessors(&self) -> BTreeMap<u64, u64> {
+    pub fn predecessors(&self) -> BTreeMap<u64, u64> {
         self.places.iter().filter_map(|it| Some((it.id, it.predecessor.as_ref()?.id))).collect()
     }
 
-    pub(super) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         let mut text = "\nThe nodes:".to_owned();
         for place in &self.places {
             let zone = place.zone.iter().map(|zone| format!(" in zone {zone}"));
@@ -189,22 +200,22 @@ impl Successors {
     }
 }
 
-fn kept_member(node: &mut NodePlan, present: &PresentNode, known: &[SavedMember]) -> Result<SavedMember, Failure> {
+fn kept_member(
+    node: &mut NodePlan,
+    present: &PresentNode,
+    known: &[SavedMember],
+) -> Result<SavedMember, RestoreRefusal> {
     let (id, host) = (present.id, node.host.clone());
     (node.id, node.ports.api, node.ports.peers) = (id, present.api_listen.port(), present.peers_listen.port());
-    let refused =
-        |what: &str| Failure::say(Exit::Failed, format_args!("node {id} on {host} {what}; nothing was changed"));
     let is_there = |member: &&SavedMember| {
         member.id == id && split_address(&member.api_address).is_some_and(|(own, _)| own == host)
     };
     let listen = present.peers_listen.ip();
     match known.iter().find(is_there) {
         Some(member) if member.voter == (node.job == NodeJob::Voter) => Ok(member.clone()),
-        Some(_) => {
-            Err(refused(&format!("was no {}", node.job.as_str())).advise("name the hosts of the voting nodes first"))
-        }
+        Some(_) => Err(RestoreRefusal::OtherJob { id, host, job: node.job }),
         None if !listen.is_unspecified() && host.parse().is_ok_and(|ip: std::net::IpAddr| ip != listen) => {
-            Err(refused(&format!("listens at {listen}")).advise("correct the addresses in its node.toml"))
+            Err(RestoreRefusal::OtherAddress { id, host, listen })
         }
         None => Ok(SavedMember { name: present.name.clone(), ..node.saved_member() }),
     }
@@ -236,7 +247,7 @@ mod tests {
     use super::*;
 
     /// Restores a cluster in which the voting node 2 was replaced by node 6.
-    fn restored(is_recorded: bool, change: impl FnOnce(&mut NewNodes)) -> Vec<String> {
+    fn restored(is_recorded: bool, choice: NodeChoice<'_>) -> Vec<String> {
         let old = [(1, None), (3, None), (4, Some(NodeJob::Witness)), (5, Some(NodeJob::Standby)), (6, None)];
         let members = old.map(|(id, job)| SavedMember {
             id,
@@ -249,9 +260,9 @@ mod tests {
             let zone = Some(format!("z{id}"));
             (id, NodeFacts { job_without_vote, zone })
         });
-        let mut args = NewNodes { hosts: vec!["h".to_owned()], ..NewNodes::default() };
-        change(&mut args);
-        let text = Successors::plan(&args, &members, &facts.collect()).unwrap().text();
+        let one = ["h".to_owned()];
+        let choice = NodeChoice { hosts: if choice.hosts.is_empty() { &one } else { choice.hosts }, ..choice };
+        let text = Successors::plan(choice, &members, &facts.collect()).unwrap().text();
         text.lines().skip(2).map(|line| line.trim().to_owned()).collect()
     }
 
@@ -259,7 +270,7 @@ mod tests {
     fn roles_are_kept_and_zones_stay_with_their_hosts() {
         let hosts = ["new", "h6", "h1", "h4", "h5"].map(str::to_owned);
         assert_eq!(
-            restored(true, |args| args.hosts = hosts.into()),
+            restored(true, NodeChoice { hosts: &hosts, ..NodeChoice::default() }),
             [
                 "node 1: voting node at new:8003 in zone z3, in place of node 3 at h3:8003",
                 "node 2: voting node at h6:8003 in zone z6, in place of node 6 at h6:8003",
@@ -272,15 +283,15 @@ mod tests {
 
     #[test]
     fn nodes_that_are_left_out_are_named() {
-        let lines = restored(true, |args| (args.nodes, args.witnesses) = (Some(1), Some(0)));
+        let lines = restored(true, NodeChoice { nodes: Some(1), witnesses: Some(0), ..NodeChoice::default() });
         assert_eq!(lines.len(), 5);
         assert_eq!(lines[3], "No node takes the place of the standby node-5.");
     }
 
     #[test]
     fn an_older_backup_needs_an_option_for_its_standbys() {
-        assert!(restored(false, |_| {})[4].starts_with("node 5: witness"));
-        let lines = restored(false, |args| args.standbys = Some(1));
+        assert!(restored(false, NodeChoice::default())[4].starts_with("node 5: witness"));
+        let lines = restored(false, NodeChoice { standbys: Some(1), ..NodeChoice::default() });
         assert_eq!(lines[4], "node 5: standby at h:8043, in place of node 5 at h5:8003");
     }
 }
