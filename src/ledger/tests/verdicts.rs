@@ -41,7 +41,8 @@ pub fn assert_verdicts_hold(world: &World, records: &[ProposalRecord]) {
             _ => &[],
         };
         assert!(expected.contains(&record.status), "{verdict:?} is followed by {:?}", record.status);
-        assert_eq!(verdict.answer == VerdictAnswer::No, verdict.outcome != Outcome::Approved);
+        let has_failed = verdict.outcome != Outcome::Approved || verdict.conflict.is_some();
+        assert_eq!(verdict.answer == VerdictAnswer::No, has_failed, "{verdict:?}");
         let twin = by_space.entry(verdict.space.clone()).or_default().insert(verdict.number, verdict);
         assert_eq!(twin, None);
     }
