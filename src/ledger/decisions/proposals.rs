@@ -370,6 +370,7 @@ impl Ledger {
         };
         let settings = tx.read::<ProposalSettings>(record.no)?.unwrap_or_default();
         let opening = self.freeze(&record, &document, &settings, policy, tx.time, setting)?;
+        self.check_removal_can_open(tx, &document, &opening.frozen)?;
         self.check_tiers(tx, &record, &document, &text)?.store(tx);
         let (no, planned) = (record.no, record.next_at.take());
         self.move_to(tx, &mut record, Status::Voting);
@@ -419,6 +420,7 @@ impl Ledger {
         self.check_secret_vote(settings, document, &policy)?;
         self.check_threshold(document, &policy)?;
         let level = self.core.level;
+        document.check_suspension(settings, level)?;
         let terms = settings.check_counting(document, &policy, level)?;
         let deadline = match meeting {
             Some(opening) => opening.deadline(&policy, now)?,
@@ -426,7 +428,7 @@ impl Ledger {
         };
         settings.check_standing(document, &policy, &terms, now)?;
         let category = record.category;
-        let mut electorate = self.electorate(document, category, &policy, terms.power, now)?;
+        let mut electorate = self.electorate(document, (document.kind, category), &policy, terms.power, now)?;
         if by_deciders {
             electorate = self.deciders_among(electorate)?;
         }
@@ -443,9 +445,9 @@ impl Ledger {
             0
         };
         if level.has_elector_rights() && matches!(setting, VoteSetting::Usual) && settings.signer.is_none() {
-            let default = document.default_category();
-            let by_default =
-                (category != default).then(|| self.electorate(document, default, &policy, terms.power, now));
+            let default = document.plain_form();
+            let by_default = ((document.kind, category) != default)
+                .then(|| self.electorate(document, default, &policy, terms.power, now));
             electorate.mark_ignored_delegates(by_default.transpose()?, settings.is_secret());
         }
         if settings.is_secret() || settings.signer.is_some() {

@@ -20,6 +20,7 @@ pub(crate) use ballot::{Ballot, BallotRank, CheckedBallot, Stance};
 pub(crate) use document::{
     DEPTH_MAX, Deadline, Document, ELECTORS_MAX, Electorate, ElectorateFilter, read_document, read_document_text,
 };
+pub(crate) use effects::LedgerChange;
 pub(crate) use repeats::{INTERVAL_MAX, REPEATS_MAX, Repeats};
 pub(crate) use settings::{AnswerVisibility, ItemLinks, NamedRule, NamedSigner, ProposalSettings};
 pub(crate) use signed_ballot::{BallotHint, PreparedBallot, SignedBallot, prepared_at};

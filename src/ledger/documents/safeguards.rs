@@ -1,7 +1,6 @@
 //! Reads what the [safeguards](crate::SupportRule) need from a document.
 
-use crate::documents::effects::LedgerChange;
-use crate::documents::{Deadline, Document};
+use crate::documents::{Deadline, Document, LedgerChange};
 use crate::rules::round_ms;
 use crate::tables::{ElectorRights, FrozenTerms, Safeguards, Sanction};
 use crate::types::{SafeguardEdition, Standing};
@@ -35,7 +34,7 @@ fn sanction_of(document: &Document, change: Option<LedgerChange>) -> Option<Sanc
     let LedgerChange::Standing(standing) = change? else {
         return None;
     };
-    if matches!(standing, Standing::Restricted | Standing::Quarantined | Standing::Escalated) {
+    if standing.is_suspension() {
         return document.target.as_ref()?.parse().ok().map(Sanction::Suspension);
     }
     (standing == Standing::Terminated).then_some(Sanction::Removal)

@@ -143,6 +143,11 @@ impl FrozenTerms {
         }
     }
 
+    /// Returns true if the proposal removes an agent, and its electors have rights.
+    pub(crate) fn is_removal(&self) -> bool {
+        self.elector_rights().is_some_and(|it| it.sanction == Some(Sanction::Removal))
+    }
+
     /// Returns true if the electors must still speak for the members when voting ends.
     pub(crate) fn needs_present_electors(&self) -> bool {
         self.safeguards_outside_meetings().is_some_and(|it| it.changes_cluster)
@@ -150,7 +155,7 @@ impl FrozenTerms {
     }
 
     /// Returns true if a ballot without a proper reason costs no reputation, since only the author asks for reasons.
-    pub(crate) fn forgives_missing_reasons(&self) -> bool {
+    pub fn forgives_missing_reasons(&self) -> bool {
         self.method != self.policy.method && self.safeguards.as_ref().is_some_and(|it| it.rights.is_some())
     }
 
@@ -195,7 +200,7 @@ impl FrozenTerms {
         if has_rights { share.max(all.min(2)) } else { share }
     }
 
-    /// Returns true if the author's choice of a secret vote or of a category keeps a delegation from counting.
+    /// Returns true if the author's choice of a secret vote, a type or a category keeps a delegation from counting.
     pub fn ignores_delegations(&self) -> bool {
         self.elector_rights().is_some_and(|it| it.ignores_delegations)
     }

@@ -15,6 +15,7 @@ pub(crate) mod newcomers;
 pub(crate) mod operators;
 pub(crate) mod power;
 pub(crate) mod removal;
+mod sanctions;
 pub(crate) mod spaces;
 pub(crate) mod tokens;
 

@@ -3,7 +3,7 @@
 use crate::memory::Ledger;
 use crate::people::is_decided_by_deciders;
 use crate::results::RoundResult;
-use crate::tables::{ArchiveError, FrozenTerms, ProposalRecord, Transaction};
+use crate::tables::{ArchiveError, ProposalRecord, Transaction};
 use crate::types::Outcome;
 
 impl Ledger {
@@ -14,11 +14,25 @@ impl Ledger {
         record: &ProposalRecord,
         counted: RoundResult,
     ) -> Result<RoundResult, ArchiveError> {
-        let needs_present_electors = record.frozen.as_ref().is_some_and(FrozenTerms::needs_present_electors);
         let is_overtaken = counted.outcome == Outcome::Approved
             && (self.is_overtaken_by_deciders(tx, record, &counted.tally)?
-                || (needs_present_electors && self.newcomers(tx, record)? > counted.tally.supporters()));
+                || self.has_too_many_newcomers(tx, record, counted.tally.supporters())?
+                || self.misses_suspended_elector(tx, record)?);
         Ok(if is_overtaken { RoundResult { outcome: Outcome::Cancelled, winner: None, ..counted } } else { counted })
+    }
+
+    /// With elector rights, the newcomers need only be as many as the supporters, since they could have caused a tie.
+    fn has_too_many_newcomers(
+        &self,
+        tx: &Transaction<'_>,
+        record: &ProposalRecord,
+        supporters: u64,
+    ) -> Result<bool, ArchiveError> {
+        let Some(frozen) = record.frozen.as_ref().filter(|it| it.needs_present_electors()) else {
+            return Ok(false);
+        };
+        let too_many = if frozen.elector_rights().is_some() { supporters.max(1) } else { supporters.saturating_add(1) };
+        Ok(self.newcomers(tx, record)? >= too_many)
     }
 
     /// Returns the number of members who would be electors if voting opened now, but are none.

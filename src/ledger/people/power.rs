@@ -116,11 +116,12 @@ impl Ledger {
     }
 
     /// Returns the electors of a proposal, sorted by id, with their present power, credits and delegates. They are the
-    /// agents that the document names or that pass its filter, as far as they can vote.
+    /// agents that the document names or that pass its filter, as far as they can vote. The type and the category
+    /// select the delegations.
     pub(crate) fn electorate(
         &self,
         document: &Document,
-        category: Category,
+        (kind, category): (ProposalType, Category),
         policy: &Policy,
         source: PowerSource,
         now: LedgerTime,
@@ -148,7 +149,7 @@ impl Ledger {
             let index = members.binary_search_by(|agent| agent.id.cmp(id)).ok()?;
             u32::try_from(index).ok()
         };
-        let delegate = |agent: &AgentSummary, kind: ProposalType| {
+        let delegate = |agent: &AgentSummary| {
             // A removal below level 7 has not ended the delegations to the agent.
             let is_present = |id: &&AgentId| !self.core.level.records_departures() || self.present_agent(id).is_ok();
             let of = |id| self.delegations.delegate_of(id, kind, category, now).filter(is_present);
@@ -172,7 +173,7 @@ impl Ledger {
                 power,
                 zero,
                 credits: agent.weight_in_votes().saturating_mul(policy.credits_per_weight),
-                delegate: if document.is_approval() { None } else { delegate(agent, document.kind) },
+                delegate: if document.is_approval() { None } else { delegate(agent) },
                 ignored_delegate: None,
             }
         });
@@ -251,7 +252,7 @@ impl ElectorateFilter {
 
 impl ElectorateRecord {
     /// Marks the delegates that the author's settings keep from counting. `by_default` has the same electors under the
-    /// document's default category, if the author has chosen another one.
+    /// document's [plain form](Document::plain_form), if the author has chosen another one.
     pub(crate) fn mark_ignored_delegates(&mut self, by_default: Option<Self>, is_secret: bool) {
         let mut by_default = by_default.into_iter().flat_map(|it| it.electors);
         for elector in &mut self.electors {

@@ -734,6 +734,10 @@ pub enum Reason {
     CancelVoteOfElectors(ProposalNo),
     #[error("{0}")]
     Parameter(Box<ParameterFault>),
+    #[error("the policy alone says how many votes a suspension needs; leave this setting out")]
+    DemandOfSuspension,
+    #[error("no vote on a removal can open until the suspension by {0} is final")]
+    SuspensionNotFinal(ProposalNo),
 }
 
 impl From<ParameterFault> for Reason {

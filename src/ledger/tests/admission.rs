@@ -199,7 +199,8 @@ fn only_electors_vote_and_only_while_voting_is_open() {
     world.admin(Command::RemoveAgent { agent: id(1) }).unwrap();
     assert_eq!(refused(&mut world, no, |w| w.cast(1, no, Choice::For)).code(), "not_eligible");
     world.cast(2, no, Choice::For).unwrap();
-    assert_eq!(world.status(no), Status::Approved, "voting did not close after the last possible ballot");
+    // One supporter does not decide for one newcomer.
+    assert_eq!(world.status(no), Status::Cancelled, "voting did not close after the last possible ballot");
     assert_eq!(refused(&mut world, no, |w| w.cast(3, no, Choice::For)).code(), "voting_closed");
 }
 

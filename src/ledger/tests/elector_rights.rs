@@ -218,16 +218,54 @@ fn another_category_needs_more_supporters_than_the_delegators_whom_it_leaves_out
 }
 
 #[test]
-fn newcomers_who_outnumber_the_supporters_cancel_every_vote_of_all_members() {
-    for (document, newcomers, expected) in [
-        (json!({}), 2, Outcome::Approved),
-        (json!({}), 3, Outcome::Cancelled),
-        (json!({"electorate": ["a1", "a2"]}), 3, Outcome::Approved),
+fn another_type_needs_more_supporters_than_the_delegators_whom_it_leaves_out() {
+    use Outcome::{Approved, NoQuorum, Rejected};
+    let of_type = |kind: &str| json!({"type": kind});
+    for (level, document, sides, expected) in [
+        (Level::Ten, of_type("decision"), "fffoa", Rejected),
+        (Level::Ten, of_type("configuration_change"), "fffoa", NoQuorum),
+        (Level::Ten, of_type("policy_update"), "fffoa", NoQuorum),
+        (Level::Ten, of_type("emergency_action"), "fffo", NoQuorum),
+        (Level::Ten, with(suspension("restrict", 5), "type", "policy_update"), "fffoa", NoQuorum),
+        (Level::Ten, of_type("policy_update"), "fffff", NoQuorum),
+        (Level::Ten, of_type("policy_update"), "ffffff", Approved),
+        (Level::Ten, with(of_type("configuration_change"), "content", json!({"motto": "ours"})), "fffoa", Approved),
+        (Level::Nine, of_type("configuration_change"), "fffoa", Approved),
     ] {
-        let mut world = group(Level::Ten, 2);
+        for scope in [DelegationScope::Type(ProposalType::Decision), DelegationScope::Category(Category::Standard)] {
+            let (mut world, mut document) = (group(level, 10), document.clone());
+            for from in 6..=10 {
+                world.act(agent(from), acts::Delegate { scope, to: id(5) }.into()).unwrap();
+            }
+            document.as_object_mut().unwrap().remove("category");
+            let no = propose(&mut world, &document);
+            assert_eq!(decide(&mut world, no, sides), expected, "{document} {sides} {scope:?}");
+            assert_proofs_verify(&world);
+        }
+    }
+}
+
+#[test]
+fn as_many_newcomers_as_supporters_cancel_every_vote_of_all_members() {
+    use Outcome::{Approved, Cancelled};
+    let change = json!({"type": "configuration_change", "content": {"motto": "ours"}});
+    for (level, document, founders, newcomers, expected) in [
+        (Level::Ten, json!({}), 1, 0, Approved),
+        (Level::Ten, json!({}), 1, 1, Cancelled),
+        (Level::Ten, json!({}), 2, 1, Approved),
+        (Level::Ten, json!({}), 2, 2, Cancelled),
+        (Level::Ten, json!({"electorate": ["a1", "a2"]}), 2, 3, Approved),
+        (Level::Ten, change.clone(), 2, 2, Cancelled),
+        (Level::Nine, change, 2, 2, Approved),
+    ] {
+        let sides = "f".repeat(founders.try_into().unwrap());
+        let mut world = group(level, sides.len());
         let no = world.propose_with(document).unwrap();
-        world.register((3..3 + newcomers).map(|n| world.attested(n)).collect());
-        assert_eq!(decide(&mut world, no, "ff"), expected);
+        let mut world = world.raised_to(Level::Ten);
+        for newcomer in founders + 1..=founders + newcomers {
+            world.register(vec![world.attested(newcomer)]);
+        }
+        assert_eq!(decide(&mut world, no, &sides), expected, "{founders} {newcomers}");
         assert_proofs_verify(&world);
     }
 }
@@ -306,6 +344,92 @@ fn the_target_cannot_block_a_suspension_that_more_than_half_support() {
             (standing(&world, 1) != Standing::Active, world.view(no).is_target_overruled),
             (is_approved, is_approved)
         );
+        assert_proofs_verify(&world);
+    }
+}
+
+#[test]
+fn an_author_cannot_ask_for_more_votes_on_a_suspension() {
+    let setting = |name: &str| ("metadata", json!({"aegis": {name: 1}}));
+    for (field, value) in [("quorum", json!(1)), setting("threshold"), setting("absent")] {
+        for (level, action, is_refused) in [
+            (Level::Ten, "quarantine", true),
+            (Level::Ten, "restrict", true),
+            (Level::Ten, "escalate", true),
+            (Level::Ten, "terminate", false),
+            (Level::Nine, "quarantine", false),
+        ] {
+            let mut world = group(level, 10);
+            for opens in [true, false] {
+                let document = with(with(suspension(action, 10), field, value.clone()), "open", opens);
+                let refusal = world.propose_with(document.clone()).err();
+                assert_eq!(refusal.is_some(), is_refused, "{document} {refusal:?}");
+                assert!(refusal.is_none_or(|it| it.to_string().contains("how many votes a suspension needs")));
+            }
+        }
+    }
+}
+
+#[test]
+fn no_removal_opens_until_every_suspension_is_final() {
+    let is_refused = |world: &World, draft| {
+        let submitted = world.again().propose_with(removal(6)).map(drop);
+        let opened = world.again().administer(Ordered::Step { proposal: draft, step: Step::Open }).map(drop);
+        assert_eq!(submitted, opened);
+        submitted.inspect_err(|refusal| assert!(refusal.to_string().contains("is final"), "{refusal}")).is_err()
+    };
+    // The removal is about member 7. A restricted member can still vote.
+    for (level, action, target, sides, must_wait) in [
+        (Level::Ten, "quarantine", 7, "ffffff", true),
+        (Level::Ten, "escalate", 1, ".ffffff", true),
+        (Level::Ten, "restrict", 7, "ffffff", false),
+        (Level::Nine, "quarantine", 7, "ffffff", false),
+    ] {
+        let mut world = group(level, 7);
+        let draft = world.propose_with(with(removal(6), "open", false)).unwrap();
+        let no = world.propose_with(suspension(action, target)).unwrap();
+        assert!(!is_refused(&world, draft));
+        assert_eq!(decide(&mut world, no, sides), Outcome::Approved);
+        assert_eq!(is_refused(&world, draft), must_wait);
+
+        let mut unopposed = world.again();
+        unopposed.wait_s(3 * DAY_S + 1);
+        assert!(!is_refused(&unopposed, draft));
+
+        appeal(&mut world, no, [target]);
+        assert_eq!(is_refused(&world, draft), must_wait);
+        decide_appeal(&mut world, no, true);
+        assert_eq!(is_refused(&world, draft), must_wait);
+        world.end_round(no);
+        assert_eq!(is_refused(&world, draft), must_wait, "the second vote has no certificate yet");
+        world.recount_and_certify(no);
+        world.wait_s(1);
+        assert!(!is_refused(&world, draft));
+    }
+}
+
+#[test]
+fn a_removal_is_cancelled_if_a_suspension_that_is_not_final_has_kept_an_elector_from_voting() {
+    use Outcome::{Approved, Cancelled};
+    // Nine of eleven are too few for a removal, and nine of ten are enough. Members 6 and 7 oppose that of member 7.
+    for (level, suspended, before, after, wait_s, expected) in [
+        (Level::Ten, 7, "", "fffffa.ffff", 0, Cancelled),
+        (Level::Ten, 6, "", "fffff.affff", 0, Cancelled),
+        (Level::Ten, 7, "......a", "ffffff.ffff", 0, Approved),
+        (Level::Ten, 7, "", "fffffa.ffff", 3 * DAY_S + 1, Approved),
+        (Level::Nine, 7, "", "fffffa.ffff", 0, Approved),
+    ] {
+        let mut world = group(level, 11);
+        let no = world.propose_with(removal(WEEK_S)).unwrap();
+        let mut world = world.raised_to(Level::Ten);
+        if !before.is_empty() {
+            world.sides(no, before);
+        }
+        let quarantine = world.propose_with(suspension("quarantine", suspended)).unwrap();
+        assert_eq!(decide(&mut world, quarantine, after), Approved);
+        world.wait_s(wait_s);
+        assert_eq!(decide(&mut world, no, after), expected, "{suspended} {before} {after}");
+        assert_eq!(standing(&world, 7) == Standing::Terminated, expected == Approved);
         assert_proofs_verify(&world);
     }
 }

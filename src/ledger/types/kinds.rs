@@ -270,6 +270,14 @@ impl Standing {
         }
     }
 
+    /// Returns true if the agent has lost rights, and a decision can give them back.
+    pub(crate) const fn is_suspension(self) -> bool {
+        match self {
+            Self::Restricted | Self::Quarantined | Self::Escalated => true,
+            Self::Active | Self::Removed | Self::Terminated => false,
+        }
+    }
+
     /// Returns true if no decision can make the agent active again.
     pub const fn is_final(self) -> bool {
         match self {

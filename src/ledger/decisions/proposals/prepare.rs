@@ -119,11 +119,14 @@ impl Ledger {
         let windows = self.check_tiers(tx, &record, &document, text)?;
         let setting = self.setting_of(tx, &document, &record)?;
         let opening = if document.open {
-            Some(self.freeze(&record, &document, &settings, policy, tx.time, setting)?)
+            let opening = self.freeze(&record, &document, &settings, policy, tx.time, setting)?;
+            self.check_removal_can_open(tx, &document, &opening.frozen)?;
+            Some(opening)
         } else {
             // Refuse a draft now if it could never open.
             self.check_secret_vote(&settings, &document, &policy)?;
             self.check_threshold(&document, &policy)?;
+            document.check_suspension(&settings, self.core.level)?;
             let rules = settings.check_counting(&document, &policy, self.core.level)?;
             let opens_at = settings.opens_at.unwrap_or(tx.time);
             if item.is_none() {

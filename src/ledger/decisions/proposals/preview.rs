@@ -16,6 +16,7 @@ impl Document {
         opens_at: LedgerTime,
     ) -> Result<(), Refusal> {
         let settings = ProposalSettings::read(self.settings.as_deref(), level)?;
+        self.check_suspension(&settings, level)?;
         if self.has_protected_threshold(level) {
             self.check_threshold(policy, level)?;
         }

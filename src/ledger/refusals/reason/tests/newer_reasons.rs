@@ -298,5 +298,10 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
             "cancel prop_7, which belongs to its electors by now; ask a manager or an administrator",
         ),
         (crate::refusals::ParameterFault::Empty.into(), "it names no parameter"),
+        (DemandOfSuspension, "the policy alone says how many votes a suspension needs; leave this setting out"),
+        (
+            SuspensionNotFinal(crate::ProposalNo(7)),
+            "no vote on a removal can open until the suspension by prop_7 is final",
+        ),
     ]
 }
