@@ -575,12 +575,13 @@ pub struct Voting {
     #[serde(default)]
     #[schema(required = true)]
     pub salts_reasons: bool,
-    /// The lengths below which a reason costs the voter reputation. Absent if the method has no such rule.
+    /// The lengths below which a reason is evidence against the ballot. That costs reputation unless only the author has chosen
+    /// the method. Absent if the method has no such rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason_chars: Option<ReasonLengths>,
 }
 
-/// The shortest reasons that cost no reputation, in characters.
+/// The shortest reasons that are no evidence against a ballot, in characters.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ReasonLengths {
     /// The length for a ballot with a confidence between 0 and 1.

@@ -48,7 +48,7 @@ pub(crate) async fn write(call: &Call) -> HandlerResult {
     let confidence = confidence(request.confidence.as_ref(), default)?;
     let reason = request.justification.as_deref();
     if is_weighted && lacks_reason(confidence, reason) {
-        return Err(Problem::invalid_field("justification", needed_reason()));
+        return Err(Problem::invalid_field("justification", needed_reason(&terms)));
     }
     let voter = query::agent(&*view.archive, &request.agent)?.ok_or_else(|| Refusal::unknown_agent(&request.agent))?;
     let kid = signing_key(&voter, request.kid)?;
