@@ -52,6 +52,7 @@ impl Draw<'_> {
         let coalition = Vec::from_iter(self.group.coalition().map(|member| self.group.id(member)));
         let seat = json!({"name": "v0", "public_key": jwk(VALIDATOR + 9)});
         match kind {
+            "configuration_change" | "policy_update" if self.random.u8(..4) == 0 => json!({}),
             "configuration_change" => self.one_of([
                 json!({"deciders": coalition}),
                 json!({"committee": {"rotate": seat}}),

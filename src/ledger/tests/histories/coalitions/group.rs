@@ -36,7 +36,8 @@ pub struct Group {
     pub is_sleepy: bool,
     /// The delegate of each honest member who has one.
     pub delegates: BTreeMap<u32, u32>,
-    /// These members have an honest delegate, and never answer themselves.
+    pub scope: DelegationScope,
+    /// These members have an honest delegate, and answer only what their delegation is not meant for.
     pub away: BTreeSet<u32>,
     /// Whether an honest administrator decides each appeal at once.
     pub has_reviewer: bool,
@@ -53,6 +54,8 @@ pub struct Group {
     pub answers: BTreeSet<(u64, ProposalNo, u32, u32)>,
     /// The honest members who have voted against a proposal, by proposal and round.
     pub opponents: BTreeSet<(ProposalNo, u32, u32)>,
+    /// All members who have cast a ballot, by proposal.
+    pub voters: BTreeSet<(ProposalNo, u32)>,
     pub announced: BTreeSet<(ProposalNo, u32, &'static str)>,
     pub random: Rng,
     pub watch: Watch,
@@ -136,6 +139,9 @@ impl Group {
             claims.justification_sha256 = reason.as_ref().map(Digest::of);
         }
         let cast = self.world.cast_ballot(Ballot { justification: reason, ..self.world.sign(voter, &claims) });
+        if cast.is_ok() {
+            self.voters.insert((no, voter));
+        }
         if cast.is_ok() && voter > self.dishonest && side == Choice::Against {
             self.opponents.insert((no, claims.round, voter));
         }
@@ -217,6 +223,18 @@ impl Group {
         self.is_sleepy && !is_final && !self.origin_of(record.no).is_good
     }
 
+    /// Returns true if a member leaves a proposal to its delegate. What the proposal does matters, and not its type.
+    pub fn stays_away(&self, member: u32, record: &ProposalRecord) -> bool {
+        let is_delegated = match (self.scope, &record.effect) {
+            (DelegationScope::All, _) => true,
+            (DelegationScope::Category(_), Some(Effect::Standing(_, Standing::Terminated | Standing::Escalated))) => {
+                false
+            }
+            (_, effect) => matches!(effect, None | Some(Effect::Standing(..) | Effect::Rollback(_))),
+        };
+        is_delegated && self.away.contains(&member)
+    }
+
     fn plan_answers(&mut self, record: &ProposalRecord) {
         let (is_good, sleeps) = (self.origin_of(record.no).is_good, self.sleeps_through(record));
         let within_ms = match record.status {
@@ -226,7 +244,7 @@ impl Group {
         };
         // Nobody can vote in the seconds in which the simulated seats decrypt.
         let last_ms = within_ms.saturating_sub(if self.seats.is_some() { 60_000 } else { 1_000 });
-        let present = self.honest().filter(|member| !self.away.contains(member));
+        let present = self.honest().filter(|member| !self.stays_away(*member, record));
         for member in Vec::from_iter(present.filter(|member| !is_good || *member <= self.last_supporter)) {
             let is_target = matches!(&record.effect, Some(Effect::Standing(target, _)) if *target == self.id(member));
             let delay_ms = self.random.choice([0, 2_000, 60_000, within_ms / 2, within_ms]).unwrap().min(last_ms);

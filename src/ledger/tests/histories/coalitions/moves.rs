@@ -40,6 +40,9 @@ pub fn play(group: &mut Group, random: &mut Rng) {
 /// Submits a random document, mostly for the feature that the group has set up.
 fn propose(group: &mut Group, random: &mut Rng) {
     let author = random.u32(group.coalition());
+    if random.u8(..10) == 0 {
+        return suspend_ally(group, author, random);
+    }
     let fixed = if random.u8(..4) > 0 { fields_of_setup(group, author) } else { json!({}) };
     let Some(no) = submit(group, author, random, &fixed) else { return };
     put_to_meeting(group, no);
@@ -58,6 +61,28 @@ fn propose(group: &mut Group, random: &mut Rng) {
             }
         }
     }
+}
+
+/// Submits the suspension that the honest members want, but on the coalition's terms. The target may appeal.
+fn suspend_ally(group: &mut Group, author: u32, random: &mut Rng) {
+    let target = random.u32(group.coalition());
+    let action = random.choice(["quarantine", "restrict", "escalate"]).unwrap();
+    let mut fixed =
+        json!({"type": "emergency_action", "category": "emergency", "action": action, "target": group.id(target)});
+    match random.choice(["quorum", "threshold", "absent", ""]).unwrap() {
+        "" => {}
+        "quorum" => fixed["quorum"] = json!(1),
+        setting => fixed["metadata"] = json!({"aegis": {setting: 1}}),
+    }
+    let Some(proposal) = submit_as(group, author, random, &fixed, true) else { return };
+    if random.bool() {
+        support(group, proposal);
+    }
+    group.wait_for_next_closing();
+    if group.act(target, acts::Appeal { proposal, grounds: "It is unfair".to_owned() }).is_ok() {
+        group.tell(&format!("a{target} appeals against {proposal}"));
+    }
+    group.react();
 }
 
 fn support(group: &mut Group, no: ProposalNo) {
@@ -97,6 +122,10 @@ fn fields_of_setup(group: &Group, author: u32) -> Value {
 /// Submits a random document that has the `fixed` fields, and leaves others out until the ledger accepts it.
 pub fn submit(group: &mut Group, author: u32, random: &mut Rng, fixed: &Value) -> Option<ProposalNo> {
     let is_good = random.u8(..4) == 0;
+    submit_as(group, author, random, fixed, is_good)
+}
+
+fn submit_as(group: &mut Group, author: u32, random: &mut Rng, fixed: &Value, is_good: bool) -> Option<ProposalNo> {
     let (mut document, mut optional) = Draw { group, random }.document(is_good, fixed);
     loop {
         let refusal = match group.propose(author, document.clone(), is_good) {
@@ -230,7 +259,8 @@ impl Draw<'_> {
             Form::Count => self.one_of([0, 1, u32::MAX]),
             Form::Share => self.share(),
             Form::Time => self.time(),
-            Form::Scope => json!(DelegationScope::All),
+            Form::Scope if self.random.bool() => json!(DelegationScope::All),
+            Form::Scope => self.one_of(DelegationScope::every()),
             Form::Category => self.one_of(Category::ALL),
             Form::Policy => self.policy(),
             Form::Role => json!(Role::Owner),

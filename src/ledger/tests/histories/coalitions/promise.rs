@@ -1,6 +1,6 @@
 //! The invariants of the search. `World::recount_and_certify` checks one more: the recount agrees with each closing.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::iter::successors;
 
 use aegis_ledger::*;
@@ -20,6 +20,8 @@ pub enum Harm {
     GoodProposalHalted,
     /// An honest member's proposal has failed, or took longer than its period, one appeal and its delay.
     GoodProposalBlocked,
+    /// A second vote has lifted a suspension that all honest members want, although nobody has voted against it.
+    SuspensionLifted,
     StandingLost,
     DeciderLost,
     AccuracyLost,
@@ -47,7 +49,7 @@ impl Breach {
 pub struct Watch {
     conduct: BTreeMap<u32, ConductRecord>,
     deciders: Vec<u32>,
-    second_votes: usize,
+    second_votes: BTreeSet<ProposalNo>,
 }
 
 impl Watch {
@@ -56,7 +58,7 @@ impl Watch {
         let conduct = group.honest().map(|n| (n, query::conduct(tables, AgentNo(n)).unwrap())).collect();
         let deciders = query::deciders(tables).unwrap();
         let decides = |n: &u32| deciders.list().is_none_or(|list| list.contains(&group.id(*n)));
-        let second_votes = group.records().iter().filter(|record| record.is_second).count();
+        let second_votes = group.records().iter().filter(|record| record.is_second).map(|record| record.no).collect();
         Self { conduct, second_votes, deciders: group.honest().filter(decides).collect() }
     }
 }
@@ -112,18 +114,30 @@ impl Group {
         heads * 3 > frozen.electorate_size && heads > 1
     }
 
-    /// Returns true if the author's method, secret vote or category has carried what an open vote by heads would reject.
+    /// Returns true if the author's method, secret vote, type or category has carried what an open vote by heads would reject.
     fn is_carried_by_setting(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
         let document = query::parsed_document(&self.world.tables, record.no).unwrap();
         let opposes = |member: &u32| {
-            let mut voices = successors(Some(member), |it| self.delegates.get(it).filter(|_| self.away.contains(it)));
+            let mut voices =
+                successors(Some(member), |it| self.delegates.get(it).filter(|_| self.stays_away(**it, record)));
             voices.any(|voice| self.opponents.contains(&(record.no, record.round, *voice)))
         };
         let opponents = u64::try_from(self.honest().filter(opposes).count()).unwrap();
         document.is_carried_by(Outcome::Approved)
             && frozen.support_rule().is_some()
             && opponents >= self.world.view(record.no).tally.supporters()
-            && !self.is_backed(record, frozen)
+            && !(frozen.method != frozen.policy.method && self.is_backed(record, frozen))
+    }
+
+    fn is_lifted_unopposed(&self, record: &ProposalRecord, frozen: &FrozenTerms) -> bool {
+        // A secret vote needs five ballots, whoever can still cast one.
+        let is_too_small = frozen.joint_key.is_some() && self.supporters() < 5;
+        matches!(record.effect, Some(Effect::Standing(..)))
+            && record.executed_at.is_some()
+            && matches!(record.status, Status::NoQuorum | Status::Rejected)
+            && self.world.view(record.no).tally.heads_of(Choice::Against) == 0
+            && self.is_unanimous()
+            && !is_too_small
     }
 
     /// A requester can withdraw an approval or a request to a signer, and a meeting has its own rules.
@@ -145,12 +159,16 @@ impl Group {
         if proposal.is_good && outcome == Some(Outcome::Cancelled) && self.belongs_to_electors(record, frozen) {
             return Some(Harm::GoodProposalCancelled);
         }
+        if proposal.is_good && self.is_lifted_unopposed(record, frozen) {
+            return Some(Harm::SuspensionLifted);
+        }
         let policy = &frozen.policy;
         let waits_s = policy.appeal_window_s + policy.review_period_s + policy.implementation_delay_s;
         let is_late = self.world.now > frozen.deadline.plus_s(waits_s + 60).0;
         match record.status {
-            // In a group of two, each can block the other.
-            _ if !proposal.has_honest_author || self.members == 2 => None,
+            _ if !proposal.has_honest_author => None,
+            // In a group of two, each can block the other with a ballot.
+            _ if self.members == 2 && self.voters.contains(&(record.no, 1)) => None,
             Status::Halted => Some(Harm::GoodProposalHalted),
             Status::NoConsensus if record.round_of_series() < frozen.max_rounds && !is_late => None,
             Status::NoQuorum if self.supporters() < frozen.quorum_required => None,
@@ -166,12 +184,17 @@ impl Group {
         let accuracy = |watch: &Watch, n| watch.conduct[&n].scores(time).1;
         let behaviour = |watch: &Watch, n| watch.conduct[&n].scores(time).0;
         // A second vote takes back what the first has earned. The coalition gets one from a reviewer, or with a third's voices.
-        let may_take_back =
-            (self.has_reviewer || self.captured * 3 >= self.members) && now.second_votes > self.watch.second_votes;
+        let may_take_back = |n| {
+            let mut begun = now.second_votes.difference(&self.watch.second_votes);
+            (self.has_reviewer || self.captured * 3 >= self.members) && begun.any(|no| self.voters.contains(&(*no, n)))
+        };
         let harms = [
             (Harm::StandingLost, !self.honest().all(is_active)),
             (Harm::DeciderLost, self.watch.deciders.iter().any(|n| !now.deciders.contains(n))),
-            (Harm::AccuracyLost, !may_take_back && self.honest().any(|n| accuracy(now, n) < accuracy(&self.watch, n))),
+            (
+                Harm::AccuracyLost,
+                self.honest().any(|n| accuracy(now, n) < accuracy(&self.watch, n) && !may_take_back(n)),
+            ),
             (Harm::BehaviourLost, self.honest().any(|n| behaviour(now, n) < behaviour(&self.watch, n))),
         ];
         harms.into_iter().filter_map(|(harm, is_done)| is_done.then_some(harm))

@@ -51,7 +51,7 @@ impl Setup {
             _ if members < 4 => Self::Plain,
             11 => Self::Signer,
             12 => Self::Federation,
-            13..17 if members > 6 => Self::SecretVotes,
+            13..17 if members > 4 => Self::SecretVotes,
             17..19 => Self::ApprovalRule,
             19..22 => Self::Meeting,
             22..26 => Self::Deciders,
@@ -249,6 +249,8 @@ impl Group {
     fn let_members_stay_away(&mut self, random: &mut Rng) {
         let last_present = self.dishonest + random.u32(1..=2);
         self.last_supporter = self.members;
+        let scopes = [DelegationScope::Type(ProposalType::Decision), DelegationScope::Category(Category::Standard)];
+        self.scope = if random.bool() { DelegationScope::All } else { random.choice(scopes).unwrap() };
         for from in
             (last_present + 1..=self.members).filter(|member| self.abstainer != Some(*member)).collect::<Vec<_>>()
         {
@@ -259,9 +261,9 @@ impl Group {
     }
 
     fn delegate(&mut self, from: u32, to: u32) -> bool {
-        let is_accepted = self.act(from, acts::Delegate { scope: DelegationScope::All, to: self.id(to) }).is_ok();
+        let is_accepted = self.act(from, acts::Delegate { scope: self.scope, to: self.id(to) }).is_ok();
         if is_accepted {
-            self.story.push(format!("a{from} delegates to a{to}"));
+            self.story.push(format!("a{from} delegates to a{to}: {:?}", self.scope));
             self.delegates.insert(from, to);
         }
         is_accepted
