@@ -685,8 +685,11 @@ export class BaseClient {
     try {
       const decision = await this.#decision(proposal);
       const { statement } = decision;
-      const isAppealed = statement.outcome === 'approved' && (await this.get(pathOf(proposal, 'results'))).pending;
-      return 'next_round' in statement || statement.outcome === 'contested' || isAppealed ? undefined : decision;
+      const { pending, conflict } = statement.outcome === 'approved' ? await this.get(pathOf(proposal, 'results')) : {};
+      if ('next_round' in statement || statement.outcome === 'contested' || pending) {
+        return undefined;
+      }
+      return conflict ? decisionOf({ ...decision, conflict }) : decision;
     } catch (error) {
       if (!(error instanceof Refused) || error.code !== 'not_certified') {
         throw error;
@@ -709,6 +712,7 @@ export class BaseClient {
       statement: { proposal, outcome: found.outcome ?? found.status, unproved: true },
       document: await this.get(pathOf(proposal, 'document')),
       result: found.voting_opened_at ? (await this.get(pathOf(proposal, 'results'))).full_result : undefined,
+      ...(found.conflict && { conflict: found.conflict }),
     });
   }
 

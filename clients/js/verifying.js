@@ -13,9 +13,10 @@ const PAYLOAD_TYPE = 'application/vnd.aegis.decision.v1+json';
 /**
  * A certified decision. `document` and `result` are present if they were in the decision file. `carried` is true if the
  * group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the electors. It is false
- * without the `document`, since only that shows it. Only a verdict is `final`.
+ * without the `document`, since only that shows it, and if a node has told `wait` of a `conflict`: the decision because of
+ * which this one changes nothing. Only a verdict is `final`.
  * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members, carried: boolean,
- *   final: false }} Decision
+ *   conflict?: string, final: false }} Decision
  */
 
 /**
@@ -26,7 +27,7 @@ export function decisionOf(parts) {
   const { statement, document } = parts;
   const hasRule = document?.type === 'approval' && Boolean(document.metadata?.aegis?.rule);
   const isOfGroup = document !== undefined && !document.options && (!document.electorate || hasRule);
-  return { ...parts, carried: statement.outcome === 'approved' && isOfGroup, final: false };
+  return { ...parts, carried: statement.outcome === 'approved' && isOfGroup && !parts.conflict, final: false };
 }
 
 /**

@@ -141,7 +141,7 @@ events! {
         #[serde(default)]
         carried_again: bool,
     }
-    /// A vote has an outcome. `carried` is true if the group has said yes, and `winner` is null unless one option has won.
+    /// A vote has an outcome. `carried` is true if the group has said yes and there is no conflict so far, and `winner` is null unless one option has won.
     ConsensusReached = "consensus_reached" {
         proposal_id: Text<ProposalNo>,
         outcome: Extensible<Outcome>,

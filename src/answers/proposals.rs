@@ -300,7 +300,7 @@ pub struct ProposalState {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(value_type = BTreeMap<String, serde_json::Value>)]
     pub replaces: BTreeMap<Name, Box<RawValue>>,
-    /// The decision because of which this one has changed nothing, although it was approved. Otherwise absent.
+    /// The decision because of which this one changes nothing, although it is approved. Otherwise absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub conflict: Option<Text<ProposalNo>>,
@@ -338,7 +338,7 @@ pub struct ProposalState {
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
     /// Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the
-    /// electors. It is false until a committee has certified that, and during an appeal.
+    /// electors. It is false until a committee has certified that, during an appeal, and if there is a `conflict`.
     #[serde(default)]
     #[schema(required = true)]
     pub carried: bool,
@@ -469,7 +469,7 @@ impl ProposalState {
             secret_round: None,
             ignored_delegations: None,
             replaces: BTreeMap::new(),
-            conflict: None,
+            conflict: view.conflict.map(Text),
             outcome: record.closed.as_ref().map(|closed| closed.outcome.into()),
             carried,
             lacking_support: view.lacking_support.map(Into::into),

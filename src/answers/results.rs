@@ -41,10 +41,14 @@ pub struct ProposalResults {
     #[schema(value_type = Option<String>)]
     pub outcome: Option<Extensible<Outcome>>,
     /// Whether the group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the
-    /// electors. It is false until a committee has certified that, and during an appeal.
+    /// electors. It is false until a committee has certified that, during an appeal, and if there is a `conflict`.
     #[serde(default)]
     #[schema(required = true)]
     pub carried: bool,
+    /// The decision because of which this one changes nothing, although it is approved. Otherwise absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub conflict: Option<Text<ProposalNo>>,
     /// Whether the decision is still to come, even if there is an `outcome`: voting is open, another round follows, or the
     /// proposal waits for its certificate, its arbiter, an administrator who resumes it, or the end of an appeal.
     #[serde(default)]
@@ -180,6 +184,7 @@ impl ProposalResults {
             proposal_id: Text(view.record.no),
             outcome: outcome.map(Into::into),
             carried: view.is_carried(document, certified_from),
+            conflict: view.conflict.map(Text),
             pending: view.is_pending(certified_from),
             is_final: false,
             final_at: None,

@@ -51,6 +51,8 @@ async function parametersAreSetByVotes() {
   await has(next(watch), 0, 2);
   await has(aegis.parameter('old'), null, 2);
   assert(!(await decide(slow)).carried);
+  assert.partialDeepStrictEqual(await aegis.wait(slow, 30), { carried: false, conflict: fast });
+  assert((await aegis.wait(fast, 30)).carried);
   await assert.rejects(aegis.verdict(slow, 0, { content: {}, space }), new RegExp(`conflicts with ${fast}`));
   await assert.rejects(aegis.proposeParameters({ banner: 1 }, { ifVersions: { checkout: 1 } }), /at version 2, not at 1/);
   await assert.rejects(aegis.proposeParameters({ banner: 1, checkout: undefined }), TypeError);

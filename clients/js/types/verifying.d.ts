@@ -5,15 +5,17 @@ export type Decision = {
     document?: Members;
     result?: Members;
     carried: boolean;
+    conflict?: string;
     final: false;
 };
 /** @typedef {Record<string, any>} Members */
 /**
  * A certified decision. `document` and `result` are present if they were in the decision file. `carried` is true if the
  * group has said yes: the outcome is `approved`, there are no options, and the author has not chosen the electors. It is false
- * without the `document`, since only that shows it. Only a verdict is `final`.
+ * without the `document`, since only that shows it, and if a node has told `wait` of a `conflict`: the decision because of
+ * which this one changes nothing. Only a verdict is `final`.
  * @typedef {{ certificate: string, statement: Members, document?: Members, result?: Members, carried: boolean,
- *   final: false }} Decision
+ *   conflict?: string, final: false }} Decision
  */
 /**
  * @param {Omit<Decision, 'carried' | 'final'>} parts

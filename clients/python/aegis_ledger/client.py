@@ -34,7 +34,7 @@ from .secret import check_joint_key, encrypt_answer
 from .signing import Key, canonical, from_base64url, parse_json, sha256, voting_digest
 from .spaces import TrustedSpace, space_id
 from .verdicts import Expectation, Verdict, verify_verdict
-from .verifying import Decision, agreed, approvers, is_in_tree, verify_round, walk
+from .verifying import Decision, agreed, approvers, is_in_tree, verify_round, walk, with_conflict
 from .zones import with_zone_offsets
 
 BASE = "/api/v1/consensus"
@@ -761,8 +761,8 @@ class Client:
             return None if self._has_committee() else self._unproved_decision(proposal)
         goes_on = "next_round" in decision.statement or decision.statement["outcome"] == "contested"
         is_approved = decision.statement["outcome"] == "approved"
-        is_appealed = is_approved and self.get(_path(proposal, "results"))["pending"]
-        return None if goes_on or is_appealed else decision
+        results = self.get(_path(proposal, "results")) if is_approved else {"pending": False}
+        return None if goes_on or results["pending"] else with_conflict(decision, results.get("conflict"))
 
     def _unproved_decision(self, proposal: str) -> Decision | None:
         if not self.accept_uncertified:
@@ -772,7 +772,8 @@ class Client:
             return None
         statement = {"proposal": proposal, "outcome": found.get("outcome") or found["status"], "unproved": True}
         result = self.get(_path(proposal, "results")).get("full_result") if found.get("voting_opened_at") else None
-        return Decision("", statement, parse_json(self._read(_path(proposal, "document"))), result)
+        document = parse_json(self._read(_path(proposal, "document")))
+        return with_conflict(Decision("", statement, document, result), found.get("conflict"))
 
     def _decision(self, proposal: str) -> Decision:
         certificate = self._read(_path(proposal, "certificate"))

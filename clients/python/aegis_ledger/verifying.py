@@ -40,9 +40,37 @@ class Decision(NamedTuple):
         return self.document.get("electorate") is None or (self.document["type"] == "approval" and has_rule)
 
     @property
+    def conflict(self) -> str | None:
+        """The decision because of which this one changes nothing, as far as a node has told `wait`."""
+        return None
+
+    @property
     def final(self) -> bool:
         """Only a verdict shows that a proposal has ended for good."""
         return False
+
+
+class _Conflicting(Decision):
+    """An approved proposal that changes nothing, since a later one was faster."""
+
+    later: str
+
+    @property
+    def carried(self) -> bool:
+        return False
+
+    @property
+    def conflict(self) -> str:
+        return self.later
+
+
+def with_conflict(decision: Decision, conflict: str | None) -> Decision:
+    """Adds the conflict that a node has reported, if there is one."""
+    if conflict is None:
+        return decision
+    conflicting = _Conflicting(*decision)
+    conflicting.later = conflict
+    return conflicting
 
 
 class Committee(NamedTuple):

@@ -30,8 +30,10 @@ fn on_one_line(mut json: String) -> String {
     json
 }
 
-fn carries(archive: &dyn Archive, no: ProposalNo, outcome: Outcome) -> Result<bool, ArchiveError> {
-    Ok(outcome == Outcome::Approved && query::parsed_document(archive, no)?.is_carried_by(outcome))
+fn carries(archive: &dyn Archive, event: &Event, no: ProposalNo, outcome: Outcome) -> Result<bool, ArchiveError> {
+    Ok(outcome == Outcome::Approved
+        && query::parsed_document(archive, no)?.is_carried_by(outcome)
+        && query::conflict_at(archive, no, event.position.index)?.is_none())
 }
 
 fn details(archive: &dyn Archive, event: &Event) -> Result<EventDetails, ArchiveError> {
@@ -47,12 +49,12 @@ fn details(archive: &dyn Archive, event: &Event) -> Result<EventDetails, Archive
         }
         EventKind::ProposalUpdated { proposal, status } => {
             let carried_again = query::ends_appeal(archive, proposal, status, event.time)?
-                && carries(archive, proposal, Outcome::Approved)?;
+                && carries(archive, event, proposal, Outcome::Approved)?;
             EventDetails::ProposalUpdated { proposal_id: Text(proposal), status: status.into(), carried_again }
         }
         EventKind::ConsensusReached { proposal, outcome, certified, .. } => {
             // The event follows the certificate, and nobody can appeal before it.
-            let carried = carries(archive, proposal, outcome)?;
+            let carried = carries(archive, event, proposal, outcome)?;
             let winner = query::winner_at(archive, proposal, event.position.index)?;
             EventDetails::ConsensusReached {
                 proposal_id: Text(proposal),

@@ -168,7 +168,6 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     if proposal.record.effect.is_some() {
         let replaced = query::replaced_values(&*view.archive, &proposal.record)?.into_iter();
         body.state.replaces = replaced.map(|(name, value)| (name, value_of(value))).collect();
-        body.state.conflict = query::conflict(&*view.archive, no)?.map(aegis_answers::Text);
     }
     if proposal.is_secret {
         let ignored = query::ignored_delegations(&*view.archive, no)?;

@@ -244,6 +244,9 @@ impl Ledger {
             | Outcome::NoConsensus
             | Outcome::Sealed => {}
         }
+        if closing.outcome == Outcome::Approved {
+            tx.record_conflict(&record)?;
+        }
         self.add_consensus_event(tx, closing, record.frozen.as_ref(), certified);
         self.sign_with_certificate(tx, &record)?;
         match closing.outcome {
@@ -329,12 +332,13 @@ impl Ledger {
 
     fn carry_out_effect(&mut self, tx: &mut Transaction<'_>, record: &mut ProposalRecord) -> Result<(), ArchiveError> {
         let no = record.no;
+        tx.record_conflict(record)?;
         record.executed_at = Some(tx.time);
         let Some(effect) = record.effect.clone() else {
             return Ok(());
         };
-        if let Some(later) = tx.conflict_of(no, &effect)? {
-            tx.put(no, &ChangesRecord { conflict: Some(later), ..ChangesRecord::default() });
+        if let Some(changes @ ChangesRecord { found_conflict: Some((later, _)), .. }) = tx.read::<ChangesRecord>(no)? {
+            tx.put(no, &ChangesRecord { conflict: Some(later), ..changes });
             return Ok(());
         }
         if self.core.level.records_executions() {
@@ -399,6 +403,7 @@ impl Ledger {
             self.move_to(tx, &mut record, Status::Monitoring);
             return Ok(());
         }
+        tx.record_conflict(&record)?;
         record.implemented_from = Some(from);
         let acts = record.effect.is_some() || record.signer_use == Some(SignerUse::Define);
         record.next_at = acts.then(|| record.executable_from());

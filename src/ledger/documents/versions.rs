@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use super::parameters::failed_condition;
 use crate::refusals::{ParameterFault, Refusal};
 use crate::tables::{
-    AgentRecord, ArchiveError, CommandError, Effect, LastDecision, ProposalRecord, Record, Transaction, UndoRecord, key,
+    AgentRecord, ArchiveError, ChangesRecord, CommandError, Effect, LastDecision, ProposalRecord, Record, Transaction,
+    UndoRecord, key,
 };
 use crate::types::{ProposalNo, SpaceId};
 
@@ -44,8 +45,30 @@ impl Transaction<'_> {
         Ok(())
     }
 
-    /// Returns the decision with which carrying out this one would conflict.
-    pub(crate) fn conflict_of(&self, no: ProposalNo, effect: &Effect) -> Result<Option<ProposalNo>, ArchiveError> {
+    /// Looks for a conflict of an approved proposal, and records it. It then stays, since events tell of it.
+    pub(crate) fn record_conflict(&mut self, record: &ProposalRecord) -> Result<(), ArchiveError> {
+        let Some(later) = self.conflict_of(record)? else {
+            return Ok(());
+        };
+        let mut changes = self.read::<ChangesRecord>(record.no)?.unwrap_or_default();
+        changes.found_conflict.get_or_insert((later, self.index));
+        self.put(record.no, &changes);
+        Ok(())
+    }
+
+    /// Returns the decision because of which an approved proposal has changed nothing, or would change nothing now.
+    pub(crate) fn conflict_of(&self, record: &ProposalRecord) -> Result<Option<ProposalNo>, ArchiveError> {
+        let Some(effect) = &record.effect else {
+            return Ok(None);
+        };
+        match self.read::<ChangesRecord>(record.no)?.and_then(|changes| changes.found_conflict) {
+            Some((later, _)) => Ok(Some(later)),
+            None if record.executed_at.is_some() => Ok(None),
+            None => self.present_conflict(record.no, effect),
+        }
+    }
+
+    fn present_conflict(&self, no: ProposalNo, effect: &Effect) -> Result<Option<ProposalNo>, ArchiveError> {
         if let Effect::Rollback(of) = *effect {
             return self.decision_after(of);
         }

@@ -106,7 +106,9 @@ pub use meeting_steps::{ItemObstacle, ItemStep, ItemSteps, item_steps};
 pub use members::{invited_voters, voting_members};
 pub use named::named_proposals;
 pub use panel::panel;
-pub use parameters::{ParameterEvidence, conflict, parameter_evidence, parameter_history, parameters, replaced_values};
+pub use parameters::{
+    ParameterEvidence, conflict_at, parameter_evidence, parameter_history, parameters, replaced_values,
+};
 pub use reasons::each_reason;
 pub use requests::{answer, receipt};
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
@@ -205,6 +207,8 @@ pub struct ProposalView {
     pub is_target_overruled: bool,
     pub deleted_ballots: Option<DeletedBallots>,
     pub truth: Option<TruthRecord>,
+    /// The decision because of which this one changes nothing, although it is approved.
+    pub conflict: Option<ProposalNo>,
 }
 
 impl ProposalView {
@@ -227,11 +231,12 @@ impl ProposalView {
         })
     }
 
-    /// Returns true if a program may act on the proposal: the group has said yes, and nothing is pending.
+    /// Returns true if a program may act on the proposal: the group has said yes, nothing is pending, and there is no conflict.
     pub fn is_carried(&self, document: &crate::Document, certified_from: Option<Ordinal>) -> bool {
         self.record.closed.as_ref().is_some_and(|closed| document.is_carried_by(closed.outcome))
             && self.record.status != Status::Cancelled
             && !self.is_pending(certified_from)
+            && self.conflict.is_none()
     }
 
     /// The share of electors who have voted, regardless of their voting power.
@@ -277,6 +282,7 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
         lacking_support: lacking_support(archive, &record)?,
         is_target_overruled: is_target_overruled(archive, &record)?,
         truth: if record.is_verified || record.is_second { TruthRecord::read(archive, record.no)? } else { None },
+        conflict: parameters::conflict(archive, &record)?,
         deleted_ballots,
         record,
         tally,

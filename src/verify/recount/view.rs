@@ -78,6 +78,7 @@ pub(crate) fn at_closing(
     };
     ProposalView {
         truth: None,
+        conflict: None,
         lacking_support: FullResult::lacking_support_in(counted.result.as_canonical()),
         is_target_overruled: statement.outcome == Outcome::Approved
             && counted.result.edition() == SafeguardEdition::Rights,

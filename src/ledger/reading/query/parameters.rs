@@ -7,9 +7,9 @@ use super::verdicts::proved_verdict;
 use crate::memory::space_of;
 use crate::tables::{
     Archive, ArchiveError, ChangesRecord, Effect, Genesis, ParameterRecord, ParameterVersion, ProposalRecord, Record,
-    SettingRecord, UndoRecord, as_u64, key,
+    SettingRecord, Transaction, UndoRecord, as_u64, key,
 };
-use crate::types::{Name, ProposalNo, Scalar, SpaceId};
+use crate::types::{LogIndex, Name, Outcome, ProposalNo, Scalar, SpaceId, Status};
 use crate::verdicts::file::VerdictFile;
 
 /// Lists the parameters that have a value, sorted by name.
@@ -102,7 +102,17 @@ pub fn replaced_values(
     change.values.into_iter().map(present).collect()
 }
 
-/// Returns the decision because of which this one has changed nothing.
-pub fn conflict(archive: &dyn Archive, no: ProposalNo) -> Result<Option<ProposalNo>, ArchiveError> {
-    Ok(ChangesRecord::read(archive, no)?.and_then(|changes| changes.conflict))
+/// Returns the decision because of which this one changes nothing, although it is approved.
+pub(super) fn conflict(archive: &dyn Archive, record: &ProposalRecord) -> Result<Option<ProposalNo>, ArchiveError> {
+    let is_approved = record.closed.as_ref().is_some_and(|closed| closed.outcome == Outcome::Approved);
+    if !is_approved || record.status == Status::Cancelled {
+        return Ok(None);
+    }
+    Transaction::reading(archive).conflict_of(record)
+}
+
+/// Returns the conflict that the ledger had found with the entry `index`. Later entries do not change the result.
+pub fn conflict_at(archive: &dyn Archive, no: ProposalNo, index: LogIndex) -> Result<Option<ProposalNo>, ArchiveError> {
+    let found = ChangesRecord::read(archive, no)?.and_then(|changes| changes.found_conflict);
+    Ok(found.and_then(|(later, since)| (since <= index).then_some(later)))
 }

@@ -7,7 +7,7 @@ use super::parameter::ParameterChange;
 use super::{key, record};
 use crate::rules::{MeetingRules, Policy, ReportWeights};
 use crate::tables::CommitteeChange;
-use crate::types::{AgentId, Category, Name, ProposalNo, Scalar, SpaceId, Standing};
+use crate::types::{AgentId, Category, LogIndex, Name, ProposalNo, Scalar, SpaceId, Standing};
 
 /// The change that a decision makes to the ledger when it is carried out.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,6 +80,8 @@ pub struct ChangesRecord {
     pub(crate) parameters: Vec<Digest>,
     /// The decision because of which it has changed nothing.
     pub conflict: Option<ProposalNo>,
+    /// The conflict, and the entry in which the ledger has found it. That can be before the decision is due.
+    pub(crate) found_conflict: Option<(ProposalNo, LogIndex)>,
 }
 
 record!(ChangesRecord in Changes, "changes of a decision", key::proposal(no: ProposalNo));
