@@ -29,7 +29,7 @@ use crate::authority::ArgumentValue;
 use crate::documents::Document;
 use crate::documents::parameters::{PARAMETERS_FIELD, PARAMETERS_MAX};
 use crate::memory::{Ledger, SIGNING_KEY_PARAMETER};
-use crate::refusals::{MeetingFault, Reason, Refusal};
+use crate::refusals::{MeetingFault, ParameterFault, Reason, Refusal};
 use crate::rules::{MEETING_RULES_FIELD, MeetingRules, Policy, REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::{
     ArchiveError, CommandError, CommitteeChange, CommitteeRecord, Effect, Genesis, ParameterChange, Record, SeatRecord,
@@ -81,6 +81,13 @@ impl Document {
     fn sets_only(&self, parameter: &str) -> bool {
         let members = read::<RawMembers>("content", &self.content);
         members.is_ok_and(|members| members.keys().eq([parameter]))
+    }
+
+    /// Voters could take such a document for a change of parameters, while the ledger carries out the action.
+    fn has_action_and_parameters(&self) -> bool {
+        self.action.is_some()
+            && self.kind == ProposalType::ConfigurationChange
+            && read::<RawMembers>("content", &self.content).is_ok_and(|it| object_in(&it, PARAMETERS_FIELD).is_some())
     }
 
     /// Returns the rules for meetings that the document proposes, if it has valid ones.
@@ -202,6 +209,9 @@ impl Ledger {
     /// Returns the change to the ledger that a document asks for. Returns `None` if the decision's effects are outside
     /// the ledger.
     pub(crate) fn effect_of(&self, tx: &Transaction<'_>, document: &Document) -> Result<Option<Effect>, CommandError> {
+        if self.core.level.has_versions() && document.has_action_and_parameters() {
+            return Err(Refusal::invalid("action", Reason::from(ParameterFault::WithAction)).into());
+        }
         if let Some(action) = &document.action
             && let Some(effect) = self.action(tx, action, document.target.as_deref())?
         {

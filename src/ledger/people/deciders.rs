@@ -8,6 +8,7 @@
 //!
 //! Until deciders are named, all agents of the space `default` decide. If the cluster has other spaces, only those
 //! agents decide who were in `default` when level 3 began or the first other space was created, whichever was later.
+//! If the genesis document lists deciders, nobody decides until all of them can vote.
 
 use std::collections::BTreeMap;
 
@@ -16,11 +17,11 @@ use aegis_crypto::{Jws, Typ};
 use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, STATEMENT_BYTES_MAX, input, written};
 use crate::documents::Document;
 use crate::memory::{DeciderList, DecidersRecord, Ledger, NextDeciders, SignedDeciderList};
-use crate::refusals::{Reason, Receipt, Refusal};
+use crate::refusals::{ParameterFault, Reason, Receipt, Refusal};
 use crate::rules::Policy;
 use crate::tables::{
-    AfterRestore, Archive, ArchiveError, CommandResult, Effect, ElectorateRecord, ProposalRecord, Table, Tally,
-    Transaction, UndoRecord, key,
+    AfterRestore, Archive, ArchiveError, CommandError, CommandResult, Effect, ElectorateRecord, ProposalRecord, Table,
+    Tally, Transaction, UndoRecord, key,
 };
 use crate::types::{AgentId, AgentNo, AuthorizedGroup, LedgerTime, Level, PowerSource, Ppb, ProposalNo};
 
@@ -423,10 +424,28 @@ impl Ledger {
         before.map(|before| before.deciders)
     }
 
+    fn awaits_deciders(&self) -> bool {
+        self.core.level.has_rules_for_services() && self.deciders.named.is_none() && !self.trust.deciders.is_empty()
+    }
+
+    /// Refuses an effect of a proposal in `default` if the deciders of the genesis document must vote on it, but cannot yet.
+    pub(crate) fn check_deciders_are_not_awaited(
+        &self,
+        tx: &Transaction<'_>,
+        effect: Option<&Effect>,
+    ) -> Result<(), CommandError> {
+        let awaited = &self.trust.deciders;
+        let is_against_one = matches!(effect, Some(Effect::Standing(id, _)) if awaited.contains(id));
+        if !self.awaits_deciders() || !(is_against_one || self.reaches_beyond(tx, effect)?) {
+            return Ok(());
+        }
+        let missing = awaited.iter().filter(|id| self.check_deciders(std::slice::from_ref(id)).is_err());
+        Err(Refusal::violation("deciders", ParameterFault::DecidersAwaited(missing.cloned().collect()).into()).into())
+    }
+
     /// Names the deciders of the genesis document as soon as all of them can vote, unless others are named before.
     pub(crate) fn name_deciders_of_genesis(&mut self, tx: &mut Transaction<'_>) {
-        let is_awaited = self.deciders.named.is_none() && !self.trust.deciders.is_empty();
-        if is_awaited && self.core.level.has_rules_for_services() && self.check_deciders(&self.trust.deciders).is_ok() {
+        if self.awaits_deciders() && self.check_deciders(&self.trust.deciders).is_ok() {
             let mut record = self.deciders.clone();
             record.named = Some(DeciderList::of(self.trust.deciders.clone()));
             self.store_deciders(tx, record);

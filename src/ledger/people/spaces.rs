@@ -308,6 +308,9 @@ impl Ledger {
             None | Some(Effect::MeetingRules(_) | Effect::ParameterChange(_)) => Ok(()),
             Some(Effect::Rollback(of)) if sets_parameters(*of)? => Ok(()),
             Some(Effect::Standing(id, _)) if self.spaces.space_of(id).is_some_and(|of| of.id == space.id) => Ok(()),
+            Some(Effect::Parameters(_)) if self.core.level.has_versions() => {
+                Err(Refusal::violation("space", crate::refusals::ParameterFault::FormOfDefault.into()).into())
+            }
             Some(_) => Err(Refusal::violation("space", Reason::OfTheCluster).into()),
         }
     }

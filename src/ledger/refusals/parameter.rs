@@ -1,8 +1,8 @@
-//! Why a change of parameters or a rollback is refused. New variants are appended, and none are reordered.
+//! Why a change of parameters or of the cluster, or a rollback, is refused. New variants are appended, and none are reordered.
 
 use serde::{Deserialize, Serialize};
 
-use crate::types::{Name, ProposalNo};
+use crate::types::{AgentId, Name, ProposalNo};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ParameterFault {
@@ -16,4 +16,17 @@ pub enum ParameterFault {
     OtherVersion { name: Name, expected: u64, found: u64 },
     #[error("a rollback of {of} would undo the later decision {later}; propose the state that you want instead")]
     LaterDecision { of: ProposalNo, later: ProposalNo },
+    #[error("a proposal that sets `parameters` can have no action; propose each by itself")]
+    WithAction,
+    #[error(
+        "this form sets parameters of `default`; for those of the space, use `aegis parameter propose`, or the content \
+         {{\"parameters\": {{...}}}}"
+    )]
+    FormOfDefault,
+    #[error(
+        "only the deciders of the genesis document can change the cluster, and these cannot vote yet: {}; register them, \
+         or name others with `aegis cluster name-deciders`",
+        Vec::from_iter(.0.iter().map(AgentId::as_str)).join(", ")
+    )]
+    DecidersAwaited(Vec<AgentId>),
 }

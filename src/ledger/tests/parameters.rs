@@ -116,6 +116,33 @@ fn an_older_proposal_does_not_overwrite_a_kill_switch_unless_it_says_so() {
 }
 
 #[test]
+fn a_proposal_is_not_carried_once_a_later_one_has_set_the_same_parameter() {
+    let state = |world: &World, no| {
+        let view = world.view(no);
+        (view.is_carried(&query::parsed_document(&world.tables, no).unwrap(), None), view.conflict)
+    };
+    let mut world = group(Level::LATEST, 4);
+    let [waiting, voting] =
+        [50, 60].map(|value| world.propose_with(with(setting(value), "voting_period_s", 30 * DAY_S)).unwrap());
+    let kill_switch = world.propose_with(setting(0)).unwrap();
+    decide(&mut world, kill_switch, "ffff");
+    world.wait_s(2 * DAY_S);
+    decide(&mut world, waiting, "ffff");
+    let approved_at = world.view(waiting).record.closed.unwrap().index;
+    assert_eq!(state(&world, waiting), (true, None));
+    world.final_file(kill_switch);
+    decide(&mut world, voting, "ffff");
+    assert_eq!(query::conflict_at(&world.tables, voting, LogIndex(u64::MAX)).unwrap(), Some(kill_switch));
+    for no in [waiting, voting] {
+        assert_eq!(state(&world, no), (false, Some(kill_switch)));
+        world.final_file(no);
+        assert_eq!(state(&world, no), (false, Some(kill_switch)));
+    }
+    assert_eq!(query::conflict_at(&world.tables, waiting, approved_at).unwrap(), None, "its event does not change");
+    assert_eq!((state(&world, kill_switch), checkout(&world)), ((true, None), at("0", 1)));
+}
+
+#[test]
 fn proposals_without_conditions_take_effect_in_their_order_and_a_condition_can_name_any_parameter() {
     let mut world = services(4, &[]);
     let [first, second] = [1, 2].map(|value| world.propose_with(change(&json!({"checkout": value}))).unwrap());
@@ -251,6 +278,10 @@ fn a_space_has_its_own_parameters_in_which_no_name_is_special() {
 
     assert!(refusal(&mut world, rollback(no)).contains("has changed nothing"), "the deciders do not speak for a space");
     let of_cluster = decided(&mut world, setting(1));
+    let flat = with(change(&json!({"checkout": 10})), "space", space.as_str());
+    assert!(
+        refusal(&mut world, flat).contains(r#"use `aegis parameter propose`, or the content {"parameters": {...}}"#)
+    );
     world.propose_with(with(rollback(of_cluster), "space", space.as_str())).unwrap_err();
     decide_in_space(&mut world, rollback(no));
     assert_eq!(find(&world, Some(&space), "experiments.signers").unwrap().value, None);
@@ -267,6 +298,8 @@ fn only_all_members_set_values_and_only_within_the_limits() {
         (with(change(&json!({"checkout": 1})), "electorate", json!({"types": ["llm"]})), "only a `decision`"),
         (with(rollback(no), "electorate", json!(["a1"])), "only a `decision`"),
         (with(with(setting(1), "options", json!(["yes", "no"])), "method", "plurality"), "only a `decision`"),
+        (with(with(setting(1), "action", "rollback"), "target", no.to_string()), "can have no action"),
+        (with(setting(1), "action", "deploy"), "can have no action"),
         (setting("x".repeat(8 * 1024 - 1)), "at most 8192"),
         (change(&json!({"parameters": many})), "64"),
         (change(&json!({"parameters": {}})), "names no parameter"),
@@ -311,4 +344,22 @@ fn the_deciders_of_the_genesis_document_are_named_once_all_are_registered() {
     assert_eq!(query::deciders(&world.tables).unwrap().list(), None);
     world.register(vec![world.attested(3)]).remove(0).unwrap();
     assert_eq!(query::deciders(&world.tables).unwrap().list(), Some(&[id(1), id(3)][..]));
+}
+
+#[test]
+fn nobody_changes_the_cluster_while_the_deciders_of_the_genesis_document_are_awaited() {
+    let mut world = services(2, &["a1", "a3", "a4"]);
+    let module = json!({"type": "module_management", "content": {"module": "search", "enabled": false}});
+    let removal = json!({"action": "terminate", "target": "a1"});
+    for document in [setting(1), change(&json!({"deciders": ["a2"]})), module, removal] {
+        let refused = refusal(&mut world, document);
+        assert!(refused.contains("these cannot vote yet: a3, a4; register them"), "{refused}");
+    }
+    world.act(Principal::Administrator, acts::NameDeciders { deciders: vec![id(1), id(2)] }.into()).unwrap();
+    world.propose_with(setting(1)).unwrap();
+
+    let mut world = services(2, &["a1", "a3"]);
+    world.propose();
+    world.register(vec![world.attested(3)]).remove(0).unwrap();
+    world.propose_with(setting(1)).unwrap();
 }

@@ -31,6 +31,7 @@ decide() {
     aegis proposal verdict "$proposal" --wait --out "$1.verdict"
 }
 decide 100
+decide true
 eval "$(blocks "$page" 3 4)" >printed
 grep -q '^50  (version 1, by prop_[0-9]*, verified)' printed || fail "$(<printed)"
 decide 25

@@ -62,6 +62,8 @@ impl Ledger {
             tx.record_space(&space.id);
             self.check_effect_in(tx, space, effect.as_ref())?;
             self.check_proposals_in(space, principal, text.len())?;
+        } else {
+            self.check_deciders_are_not_awaited(tx, effect.as_ref())?;
         }
         if let Some(effect) = effect.as_ref().filter(|_| self.core.level.has_versions()) {
             self.check_parameter_change(tx, &document, effect)?;
