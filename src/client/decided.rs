@@ -7,6 +7,7 @@ use aegis_answers::parameters::{self, Parameter, ParameterAnswer};
 use aegis_answers::results::VERDICTS;
 use aegis_ledger::{Founding, Genesis, Name, ParameterRecord, ProblemCode, ProposalNo, SpaceId};
 use aegis_verify::{LostVerdicts, PageFault, ProvenVerdict, VerdictCursor, VerdictFault, VerdictTrust};
+use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::error::ClientError;
@@ -54,6 +55,9 @@ pub enum DecidedError {
     Erased(ProposalNo),
     #[error("the newest version of {0} is not proved yet")]
     Unproved(Name),
+    /// A watch waits for the first version. The error is the node's refusal.
+    #[error(transparent)]
+    NeverSet(ClientError),
     #[error("{0} was set before the cluster gave proofs")]
     NoProof(Name),
     #[error("the cursor belongs to another cluster or space")]
@@ -64,27 +68,32 @@ pub enum DecidedError {
 struct Rotation {
     nodes: Vec<Client>,
     at: usize,
+    stalls: watch::Sender<String>,
 }
 
 impl Rotation {
     fn of(client: &Client, trusted: &TrustedSpace) -> Self {
         let client = client.in_space_with_id(trusted.space.as_ref());
-        Self { nodes: client.endpoints().map(|endpoint| client.among(&[endpoint.to_owned()])).collect(), at: 0 }
+        let nodes = client.endpoints().map(|endpoint| client.among(&[endpoint.to_owned()])).collect();
+        Self { nodes, at: 0, stalls: watch::Sender::default() }
     }
 
     /// Returns the first answer. `ask` returns `None` if a node has no news. An error ends the search once more than half
-    /// of the nodes have one that does not pass by itself, or at the deadline.
+    /// of the nodes have one that does not pass by itself, or at the deadline. The first round in which every node has an
+    /// error is reported as a stall.
     async fn first<'n, T, F: Future<Output = Result<Option<T>, DecidedError>>>(
         &'n mut self,
         deadline: Option<Instant>,
         ask: impl Fn(&'n Client) -> F,
     ) -> Result<T, DecidedError> {
-        let (mut failing, mut rounds) = (BTreeMap::new(), 0);
+        let (mut failing, mut rounds, mut has_stalled) = (BTreeMap::new(), 0, false);
         loop {
-            let (began, mut passing) = (Instant::now(), None);
+            let (began, mut passing, mut reasons) = (Instant::now(), None, Vec::new());
             for (at, node) in self.nodes.iter().enumerate().cycle().skip(self.at).take(self.nodes.len()) {
                 failing.remove(&at);
-                match ask(node).await {
+                let answer = ask(node).await;
+                reasons.extend(answer.as_ref().err().map(|error| reason_of(node, error)));
+                match answer {
                     Ok(Some(answer)) => {
                         self.at = at;
                         return Ok(answer);
@@ -93,7 +102,7 @@ impl Rotation {
                     Err(DecidedError::Client(error)) if error.is_unanswered() => {
                         passing = passing.or(Some(error.into()))
                     }
-                    Err(error @ DecidedError::Unproved(_)) => passing = Some(error),
+                    Err(error @ (DecidedError::Unproved(_) | DecidedError::NeverSet(_))) => passing = Some(error),
                     Err(error) if 2 * (failing.len() + 1) > self.nodes.len() => return Err(error),
                     Err(error) => drop(failing.insert(at, error)),
                 }
@@ -103,9 +112,24 @@ impl Rotation {
             {
                 return Err(error);
             }
+            if !has_stalled && reasons.len() == self.nodes.len() {
+                has_stalled = true;
+                self.stalls.send_replace(reasons.join("; "));
+            }
             rounds = if began.elapsed() < PAUSES.1 { rounds + 1 } else { 1 };
             tokio::time::sleep_until(began + pause_for(rounds, PAUSES.0, PAUSES.1, None)).await;
         }
+    }
+}
+
+/// Describes an error with its causes, and names the node.
+fn reason_of(node: &Client, error: &DecidedError) -> String {
+    let first: &dyn std::error::Error = error;
+    let causes = std::iter::successors(Some(first), |error| (*error).source());
+    let reason = Vec::from_iter(causes.map(ToString::to_string)).join(": ");
+    match node.endpoints().next().filter(|endpoint| !reason.contains(*endpoint)) {
+        Some(endpoint) => format!("{endpoint}: {reason}"),
+        None => reason,
     }
 }
 
@@ -146,6 +170,11 @@ impl<'t> VerdictFeed<'t> {
     /// The cursor after the verdict that was delivered last. Save it once that verdict is handled.
     pub const fn cursor(&self) -> &VerdictCursor {
         &self.cursor
+    }
+
+    /// Gets the reasons of all nodes when [`Self::next`] goes on waiting although none of them works, once for each call.
+    pub fn stalls(&self) -> watch::Receiver<String> {
+        self.nodes.stalls.subscribe()
     }
 
     /// Whether the next verdict needs no request.
@@ -228,6 +257,11 @@ impl<'t> ParameterWatch<'t> {
         Ok(self.last.insert(found).clone())
     }
 
+    /// Like [`VerdictFeed::stalls`]. It also tells that the parameter was never set.
+    pub fn stalls(&self) -> watch::Receiver<String> {
+        self.nodes.stalls.subscribe()
+    }
+
     /// Returns the present version at first. Then it waits for a later one, also while no node answers.
     pub async fn next(&mut self) -> Result<DecidedParameter, DecidedError> {
         let (trusted, name, last) = (self.trusted, &self.name, self.last.as_ref());
@@ -256,7 +290,7 @@ async fn version_after(
     let after = last.map_or(0, |last| last.parameter.version);
     let found = match node.read(&parameters::READ.of(name).with("after", after).with("wait", wait_of(node))).await {
         Err(error) if error.refusal() == Some(ProblemCode::UnknownParameter.as_str()) => {
-            return last.map_or(Ok(None), |_| Err(DecidedError::Behind));
+            return Err(if last.is_some() { DecidedError::Behind } else { DecidedError::NeverSet(error) });
         }
         answer => verified(answer?.value, trusted, name)?,
     };

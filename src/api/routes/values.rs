@@ -3,11 +3,15 @@
 use aegis_answers::parameters::{self, Parameter, ParameterAnswer, ParameterHistory, ParameterList};
 use aegis_answers::{ProblemDocument, schema};
 use aegis_crypto::Digest;
-use aegis_ledger::{Archive, Name, ParameterRecord, ProblemCode, ReportWeights, SpaceId, key, query};
+use aegis_ledger::{
+    Archive, DEFAULT_SPACE, Name, ParameterRecord, ProblemCode, Record as _, ReportWeights, SpaceId, SpaceRecord, key,
+    query,
+};
 use bytes::Bytes;
 
 use super::long_poll::LongPoll;
-use crate::backend::{Consistency, LedgerView};
+use super::verdicts::read_decided;
+use crate::backend::Consistency;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -28,7 +32,8 @@ use crate::server::reply::{HandlerResult, Reply};
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut asked = call.query()?;
     let page = asked.page::<Name>()?;
-    let (view, space) = read_space(call, asked.finish()?).await?;
+    // The parameters of `default` are the cluster's, so all spaces may read them.
+    let (view, space) = (call.read_unfiltered(asked.finish()?).await?, call.read_access().only.flatten());
     call.answer_from(view, move |archive| {
         let found = query::parameters(archive, space.as_ref(), page.after.as_ref(), page.limit)?;
         let listed = ListPage::fill(found.items, found.next, |it| Ok((it.name.clone(), Parameter::from(it))))?;
@@ -41,9 +46,11 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 
 /// Read a parameter
 ///
-/// The newest version, with the proof that a vote of the whole space has set it. A deleted parameter has the value null.
+/// The newest version in the space that `space` names, or else in the caller's, with the proof that a vote of the whole
+/// space has set it. A deleted parameter has the value null.
 ///
 /// With `wait`, the node answers once there is a version above `after` that is not unproved, or the time is over.
+/// It answers at once if it has no version as high as `after`, which happens after a restore.
 #[utoipa::path(
     get,
     path = parameters::READ.template(),
@@ -70,15 +77,17 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     loop {
         values.mark_unchanged();
         verdicts.mark_unchanged();
-        let (view, space) = read_space(call, consistency).await?;
+        let (view, space) = read_decided(call, consistency).await?;
         let (archive, index) = (&*view.archive, view.index);
         let record = ParameterRecord::find(archive, space.as_ref(), &name)?;
-        let is_news = record.as_ref().is_some_and(|record| record.version > after);
+        let version = record.as_ref().map_or(0, |record| record.version);
+        // A caller that has a later version than there is must learn of the restore at once.
+        let is_over = version < after || long_poll.is_over();
         let mut change = &mut values;
-        if is_news || long_poll.is_over() {
-            let record = record.ok_or_else(|| unknown(name.as_str()).at(index))?;
+        if version > after || is_over {
+            let record = record.ok_or_else(|| unknown(archive, space.as_ref(), &name).at(index))?;
             let (answer, is_unproved) = answer_for(call, archive, space.as_ref(), record)?;
-            if !is_unproved || long_poll.is_over() {
+            if !is_unproved || is_over {
                 return Ok(Reply::bytes("application/json", answer).at(index));
             }
             change = &mut verdicts;
@@ -113,7 +122,7 @@ fn answer_for(
 
 /// List the versions of a parameter
 ///
-/// All values that the parameter has had, oldest first.
+/// All values that the parameter has had in the space that `space` names, or else in the caller's, oldest first.
 #[utoipa::path(
     get,
     path = parameters::HISTORY.template(),
@@ -133,11 +142,11 @@ pub(crate) async fn history(call: &Call) -> HandlerResult {
     let name = name_in(call)?;
     let mut asked = call.query()?;
     let page = asked.page::<ParameterVersionNo>()?;
-    let (view, space) = read_space(call, asked.finish()?).await?;
+    let (view, space) = read_decided(call, asked.finish()?).await?;
     call.answer_from(view, move |archive| {
         let found = query::parameter_history(archive, space.as_ref(), &name, page.after.unwrap_or(0), page.limit)?;
         if found.items.is_empty() && page.after.is_none() {
-            return Err(unknown(name.as_str()));
+            return Err(unknown(archive, space.as_ref(), &name));
         }
         let listed = ListPage::fill(found.items, found.next, |it| Ok((it.version, Parameter::from(it))))?;
         Ok(ParameterHistory { versions: listed.items, next_cursor: listed.next_cursor })
@@ -145,16 +154,21 @@ pub(crate) async fn history(call: &Call) -> HandlerResult {
     .await
 }
 
-/// Returns the space that the request names, or `default`. Its parameters are the cluster's, so all spaces may read them.
-async fn read_space(call: &Call, consistency: Consistency) -> Result<(LedgerView, Option<SpaceId>), Problem> {
-    Ok((call.read_unfiltered(consistency).await?, call.read_access().only.flatten()))
-}
-
 fn name_in(call: &Call) -> Result<Name, Problem> {
-    call.param().parse().map_err(|_| unknown(call.param()))
+    call.param().parse().map_err(|_| {
+        let name: String = call.param().chars().take(80).collect();
+        Problem::new(ProblemCode::UnknownParameter, format!("no parameter can have the name {name}"))
+    })
 }
 
-fn unknown(name: &str) -> Problem {
-    let name: String = name.chars().take(80).collect();
-    Problem::new(ProblemCode::UnknownParameter, format!("no decision has set the parameter {name} in this space"))
+fn unknown(archive: &dyn Archive, space: Option<&SpaceId>, name: &Name) -> Problem {
+    let record = match space.map(|id| SpaceRecord::read(archive, id)).transpose() {
+        Ok(record) => record.flatten(),
+        Err(error) => return error.into(),
+    };
+    let space = record.as_ref().map_or(DEFAULT_SPACE, |record| record.name.as_str());
+    Problem::new(
+        ProblemCode::UnknownParameter,
+        format!("no decision has set the parameter {name} in the space {space}"),
+    )
 }

@@ -2,12 +2,14 @@
 //!
 //! A proof has the changes of the committee, which belong to `default`. So the handlers read an unfiltered view.
 
+use std::time::Duration;
+
 use aegis_answers::{PAGE_ITEMS_MAX, ProblemDocument, schema};
 use aegis_ledger::query::{self, Finality};
 use aegis_ledger::{Archive, DEFAULT_SPACE, ProblemCode, ProposalRecord, Record as _, Refusal, SpaceId, SpaceRecord};
 
 use super::long_poll::LongPoll;
-use crate::backend::Consistency;
+use crate::backend::{Consistency, LedgerView};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
@@ -111,8 +113,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let (mut consistency, mut change) = (parameters.finish()?, call.backend().verdict_changes());
     loop {
         change.mark_unchanged();
-        let view = call.read_unfiltered(consistency).await?;
-        let (space, backend) = (call.own_space(), call.backend().clone());
+        let (view, space) = read_decided(call, consistency).await?;
+        let backend = call.backend().clone();
         let record = space.as_ref().map(|id| SpaceRecord::read(&*view.archive, id)).transpose()?.flatten();
         if !call.read_access().sees(record.as_ref()) {
             return Err(Problem::unknown_space(space.as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str)));
@@ -128,6 +130,20 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         long_poll.wait_for(&mut change).await;
         consistency = Consistency::Stale;
     }
+}
+
+/// Returns a view for a follower, and the space that the request names or else the caller's. Restored tables have their
+/// old incarnation at first, so a follower would take them for those of a node that is behind.
+pub(super) async fn read_decided(
+    call: &Call,
+    consistency: Consistency,
+) -> Result<(LedgerView, Option<SpaceId>), Problem> {
+    let view = call.read_unfiltered(consistency).await?;
+    if query::core(&*view.archive)?.awaits_incarnation {
+        let detail = "the cluster was restored, and its new incarnation has not begun yet; try again in a moment";
+        return Err(Problem::new(ProblemCode::NodeBehind, detail).retry_after(Duration::from_secs(1)));
+    }
+    Ok((view, call.own_space()))
 }
 
 fn no_verdict(record: &ProposalRecord, finality: Finality) -> Problem {

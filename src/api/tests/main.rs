@@ -37,6 +37,7 @@ mod spellings;
 mod statements;
 mod support;
 mod turnout;
+mod values;
 mod votes;
 
 use aegis_api::front::NO_FRONTS as FRONTS;

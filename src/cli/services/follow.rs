@@ -13,6 +13,7 @@ use serde_json::value::RawValue;
 use tokio::process::Command;
 
 use super::trust::SpaceTrustArgs;
+use super::warn_of_stalls;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -28,7 +29,7 @@ pub(crate) enum VerdictCommand {
 
 #[derive(Debug, Args)]
 pub(crate) struct FollowArgs {
-    /// The file that remembers which verdicts are handled; without it, the command begins with the first one
+    /// The file that remembers which verdicts are handled; without it, or if it is empty, the command begins with the first one
     #[arg(long, value_name = "FILE")]
     cursor: Option<PathBuf>,
     /// Run this shell command for each yes of the whole group, with the verdict on standard input; stop if it fails
@@ -84,11 +85,11 @@ pub(crate) async fn run(
     let mut signals = StopSignals::new()?;
     context.console.reserve_output()?;
     loop {
-        let (handled, next) = (feed.cursor().clone(), feed.next());
+        let (handled, stalls) = (feed.cursor().clone(), feed.stalls());
         let next = tokio::select! {
             biased;
             () = signals.asked() => return save(&handled),
-            next = next => next,
+            next = warn_of_stalls(context, stalls, feed.next()) => next,
         };
         let proven = match next {
             Err(DecidedError::Restored(lost)) if args.accept_restore == Some(lost.incarnation) => {
@@ -151,6 +152,7 @@ impl<'p> CursorFile<'p> {
     fn read(&self) -> Result<Option<VerdictCursor>, Failure> {
         match text::read(self.path) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            Ok(text) if text.trim().is_empty() => Ok(None),
             read => {
                 let cursor = read.map_err(Failure::context(self.path.display()))?.parse();
                 cursor.map(Some).map_err(Failure::context(self.path.display()))

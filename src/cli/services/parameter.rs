@@ -11,6 +11,7 @@ use clap::{Args, Subcommand};
 use serde_json::value::RawValue;
 
 use super::trust::{SpaceTrustArgs, client_of_space};
+use super::warn_of_stalls;
 use crate::author::propose::Author;
 use crate::connection::context::{Context, show_list};
 use crate::connection::steps;
@@ -98,9 +99,14 @@ pub(crate) async fn run(context: &mut Context<'_>, command: ParameterCommand) ->
             let (mut watch, mut signals) =
                 (ParameterWatch::new(&client, &trusted, args.name.clone()), StopSignals::new()?);
             loop {
-                tokio::select! {
-                    found = watch.next() => args.show(context, &found?)?,
-                    () = signals.asked() => return context.console.reserve_output(),
+                let stalls = watch.stalls();
+                let found = tokio::select! {
+                    found = warn_of_stalls(context, stalls, watch.next()) => Some(found?),
+                    () = signals.asked() => None,
+                };
+                match found {
+                    Some(found) => args.show(context, &found)?,
+                    None => return context.console.reserve_output(),
                 }
             }
         }

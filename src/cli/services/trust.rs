@@ -55,7 +55,7 @@ pub(super) async fn client_of_space(context: &Context<'_>) -> Result<(Client, Op
 impl From<DecidedError> for Failure {
     fn from(error: DecidedError) -> Self {
         match error {
-            DecidedError::Client(error) => error.into(),
+            DecidedError::Client(error) | DecidedError::NeverSet(error) => error.into(),
             DecidedError::Invalid(VerdictFault::Committee(
                 error @ (EpochError::NoCommittee | EpochError::Unknown { .. }),
             )) => Self::failed(unknown_committee(error)),

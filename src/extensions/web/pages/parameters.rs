@@ -26,7 +26,8 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
     let space = listed_space(api, &mut shell, request).await?;
     let (name, cursor) = (request.parameter("name"), request.parameter("cursor"));
     let (listed, next) = if let Some(name) = &name {
-        let target = parameters::HISTORY.of(name).with_some("space", space.as_ref());
+        let target =
+            parameters::HISTORY.of(name).with("space", space.as_deref().unwrap_or(aegis_ledger::DEFAULT_SPACE));
         let page = read(api, target.with_some("cursor", cursor)).await?;
         (page.versions, page.next_cursor)
     } else {
