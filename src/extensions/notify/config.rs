@@ -87,6 +87,9 @@ pub(crate) struct Webhook {
     /// The kinds of events that are sent to the webhook; all by default.
     #[serde(default = "Kind::all")]
     pub(crate) events: BTreeSet<Kind>,
+    /// The spaces whose verdicts are sent to the webhook, by name or id; none by default.
+    #[serde(default)]
+    pub(crate) verdicts: BTreeSet<Name>,
     /// Whether the webhook may be in a private network, or on this machine.
     #[serde(default)]
     pub(crate) private: bool,

@@ -24,7 +24,7 @@ use crate::records::WebhookRecords;
 /// An event is set aside after this many refusals, which takes about twenty minutes.
 const REFUSALS_MAX: u32 = 12;
 /// The first and the longest pause after an event that holds up the others.
-const PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(300));
+pub(crate) const PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(300));
 /// The first and the longest pause after an event that is set aside.
 const ASIDE_PAUSES: (Duration, Duration) = (Duration::from_secs(300), Duration::from_secs(86_400));
 /// The most events that are set aside for a webhook. Beyond that, a refused event holds up the others.
@@ -131,6 +131,19 @@ pub(crate) struct DeliveryJob<'a> {
     pub(crate) task: &'a WatchedTask,
 }
 
+impl DeliveryJob<'_> {
+    pub(crate) async fn end(&self, id: &str) -> Result<DeliveryOutcome, NotifyError> {
+        let reason = format!("the receiver answered 410 Gone to {id}");
+        self.records.end(&reason)?;
+        self.say(format!("no more events are sent: {reason}")).await?;
+        Ok(DeliveryOutcome::End)
+    }
+
+    pub(crate) async fn say(&self, note: String) -> Result<(), NotifyError> {
+        self.notes.say(format!("{}: {note}", self.name)).await
+    }
+}
+
 /// Sends the events of one webhook.
 pub(crate) struct Delivery<'a, E, R> {
     job: DeliveryJob<'a>,
@@ -215,12 +228,12 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             let (reason, asked) = match self.receiver.send(message).await {
                 DeliveryVerdict::Taken => {
                     if attempts > 1 {
-                        self.say(format!("{id} was accepted")).await?;
+                        self.job.say(format!("{id} was accepted")).await?;
                     }
                     self.record_acceptance();
                     return Ok(DeliveryOutcome::Next);
                 }
-                DeliveryVerdict::Ended => return self.end(id).await,
+                DeliveryVerdict::Ended => return self.job.end(id).await,
                 DeliveryVerdict::Away(reason, asked) => (reason, asked),
                 DeliveryVerdict::Refused(reason, asked) => {
                     refusals += 1;
@@ -234,7 +247,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             self.job.task.record(&mut self.setback, true);
             if attempts == 1 {
                 let note = format!("{id} was not accepted: {reason}; it is sent again");
-                self.say(note).await?;
+                self.job.say(note).await?;
             }
             tokio::time::sleep(pause_for(attempts, PAUSES.0, PAUSES.1, asked)).await;
         }
@@ -253,7 +266,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             "{id} is set aside, and sent again later: {reason}; `aegis notify resend {}` sends it now",
             self.job.name
         );
-        self.say(note).await?;
+        self.job.say(note).await?;
         Ok(DeliveryOutcome::Next)
     }
 
@@ -269,11 +282,11 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
         let (id, verdict) = self.receiver.send_all(&event).await;
         match verdict {
             DeliveryVerdict::Taken => {
-                self.say(format!("{id} was accepted")).await?;
+                self.job.say(format!("{id} was accepted")).await?;
                 self.record_acceptance();
                 self.settle(place)
             }
-            DeliveryVerdict::Ended => self.end(id).await,
+            DeliveryVerdict::Ended => self.job.end(id).await,
             DeliveryVerdict::Away(_, asked) => {
                 self.job.task.record(&mut self.setback, true);
                 let at = Instant::now() + pause_for(1, first, longest, asked);
@@ -317,18 +330,6 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
             let now = Instant::now();
             self.aside.values_mut().for_each(|aside| aside.at = now);
         }
-    }
-
-    async fn end(&self, id: &str) -> Result<DeliveryOutcome, NotifyError> {
-        let reason = format!("the receiver answered 410 Gone to {id}");
-        self.job.records.end(&reason)?;
-        self.say(format!("no more events are sent: {reason}")).await?;
-        Ok(DeliveryOutcome::End)
-    }
-
-    async fn say(&self, note: String) -> Result<(), NotifyError> {
-        let note = format!("{}: {note}", self.job.name);
-        self.job.notes.say(note).await
     }
 }
 

@@ -28,6 +28,7 @@ mod reviews;
 mod schedule;
 mod signature;
 mod trial;
+mod verdicts;
 mod voters;
 mod webhook;
 

@@ -1,10 +1,11 @@
-//! Events as webhooks receive them.
+//! Events and verdicts as webhooks receive them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use aegis_answers::Time;
 use aegis_client::follow::FollowedEvent;
 use aegis_crypto::Digest;
-use aegis_ledger::EventPosition;
+use aegis_ledger::{EventPosition, Verdict, VerdictAnswer, VerdictFile};
 use jiff::Timestamp;
 use serde::de::Error as _;
 use serde::{Deserialize, Serialize};
@@ -15,6 +16,8 @@ use crate::cluster::NotifyingCluster;
 
 /// The `type` of the message that `aegis notify test` sends.
 const TEST: &str = "notify.test";
+/// The `type` of a message with a verdict.
+const VERDICT: &str = "verdict.given";
 
 /// Declares the kinds of messages, each with the name that webhooks see, and the node's event if each of these causes one.
 macro_rules! kinds {
@@ -123,7 +126,41 @@ impl WebhookEvent {
     }
 }
 
+#[derive(Serialize)]
+struct VerdictData<'a> {
+    id: String,
+    proposal_id: String,
+    /// Whether the whole group has said yes.
+    carried: bool,
+    file: &'a VerdictFile,
+}
+
 impl WebhookMessage {
+    /// A message with a verdict, and the file that proves it.
+    pub(crate) fn of_verdict(
+        verdict: &Verdict,
+        file: &VerdictFile,
+        cluster: &NotifyingCluster,
+    ) -> serde_json::Result<Self> {
+        let (incarnation, space, number) = (verdict.incarnation, verdict.space_name(), verdict.number);
+        let data = VerdictData {
+            id: format!("{incarnation}/{space}/{number}"),
+            proposal_id: verdict.proposal.to_string(),
+            carried: verdict.answer == VerdictAnswer::Yes && verdict.is_of_group(),
+            file,
+        };
+        let timestamp = serde_json::value::to_raw_value(&Time(verdict.final_at))?;
+        let body = WebhookBody {
+            r#type: VERDICT,
+            timestamp: &timestamp,
+            data: &data,
+            cluster_id: cluster.id,
+            cluster_name: &cluster.name,
+        };
+        let id = format!("verdict_{incarnation}_{space}_{number}_{}", cluster.short_id());
+        Ok(Self { id, body: serde_json::to_string(&body)? })
+    }
+
     /// A message that tests whether a receiver works.
     pub(crate) fn test(cluster: &NotifyingCluster) -> serde_json::Result<Self> {
         let now = RawValue::from_string(serde_json::to_string(&Timestamp::now())?)?;

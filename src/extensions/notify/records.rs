@@ -5,6 +5,7 @@
 //! | `secret` | the secrets that its messages are signed with |
 //! | `next` | the position of the next event |
 //! | `refused/17.0` | an event that the receiver has refused, with the reason |
+//! | `verdicts-default.json` | the verdicts of a space that were sent, by the space's id |
 //! | `ended` | exists if the receiver wants no more events |
 
 use std::fs;
@@ -12,7 +13,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
 use aegis_files::state::{self, StateError};
-use aegis_ledger::{EventPosition, Name};
+use aegis_ledger::{EventPosition, Name, VerdictSpan};
 
 pub(crate) struct WebhookRecords {
     folder: PathBuf,
@@ -43,6 +44,19 @@ impl WebhookRecords {
     pub(crate) fn keep_place(&self, place: EventPosition) -> Result<(), StateError> {
         let file = self.folder.join("next");
         Ok(secret::replace(&file, &format!("{place}\n"))?)
+    }
+
+    fn verdicts_file(&self, space: &str) -> PathBuf {
+        self.folder.join(format!("verdicts-{space}.json"))
+    }
+
+    /// The verdicts of a space that were sent, or are older than the subscription; `None` if that has never run.
+    pub(crate) fn sent_verdicts(&self, space: &str) -> Result<Option<Vec<VerdictSpan>>, StateError> {
+        state::read_json(&self.verdicts_file(space))
+    }
+
+    pub(crate) fn keep_sent_verdicts(&self, space: &str, sent: &[VerdictSpan]) -> Result<(), StateError> {
+        state::write_json(&self.verdicts_file(space), &sent)
     }
 
     pub(crate) fn has_ended(&self) -> bool {

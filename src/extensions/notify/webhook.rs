@@ -8,6 +8,8 @@ use aegis_client::others::{read_within, reason_of, refusal, retry_after};
 use aegis_client::{Client, follow, until_answered};
 use aegis_ledger::{EventPosition, Name};
 use aegis_probes::WatchedTask;
+use futures::FutureExt as _;
+use futures::future::select_all;
 use http::StatusCode;
 use jiff::Timestamp;
 use reqwest::{Client as HttpClient, Response, header};
@@ -21,6 +23,7 @@ use crate::notes::Notes;
 use crate::outbound;
 use crate::records::WebhookRecords;
 use crate::signature::WebhookSigner;
+use crate::verdicts::VerdictDelivery;
 
 /// The file with the key that signs the messages to all webhooks.
 const KEY: &str = "signing-key.pem";
@@ -107,7 +110,7 @@ impl WebhookSubscription {
         Ok(self.records.all_aside()?)
     }
 
-    /// Sends the events until the receiver ends the subscription.
+    /// Sends the events and the verdicts until the receiver ends the subscription.
     pub(crate) async fn run(
         &self,
         client: &Client,
@@ -129,7 +132,11 @@ impl WebhookSubscription {
         }
         let job = DeliveryJob { name: &self.webhook.name, kinds: &self.webhook.events, cluster, records, notes, task };
         let delivery = Delivery::new(job, FollowedCluster::new(client, place), self)?;
-        delivery.run().await
+        let mut deliveries = vec![delivery.run().boxed()];
+        for space in &self.webhook.verdicts {
+            deliveries.push(VerdictDelivery::new(job, self).run(client, space).boxed());
+        }
+        select_all(deliveries).await.0
     }
 
     /// Sends the event at a position once more. Returns the id of its last message.
