@@ -47,6 +47,7 @@ fn is_absent(name: &str, value: &Value) -> bool {
     match (name, value) {
         ("old" | "text" | "value", _) => false,
         ("confidence" | "seconds", value) => value.as_f64() == Some(-1.0),
+        ("if_version", value) => value == "" || number(value).and_then(|it| it.as_f64()) == Some(-1.0),
         (_, Value::String(text)) => text.is_empty(),
         (_, Value::Array(items)) => items.is_empty(),
         (_, value) => value.as_f64() == Some(0.0),

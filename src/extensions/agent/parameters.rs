@@ -27,7 +27,7 @@ pub(super) struct ParameterAction {
     name: Option<String>,
     /// To propose: the new value as JSON text, or null to delete it
     value_json: Option<String>,
-    /// To propose: the version that you have read; -1 for the present one
+    /// To propose: the version that you have read; 0 if never set, -1 for the present one
     #[schemars(with = "Option<i64>")]
     if_version: Option<u64>,
     /// The `next_cursor` of the previous page
