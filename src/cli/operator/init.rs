@@ -251,16 +251,18 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
     console.line(format_args!("\n{}", describe_rules(rules)));
+    if matches!(rules, RuleSet::People) {
+        console.line(
+            "From the first proposal on, only a vote can change them. For programs, create the cluster with --rules services instead.",
+        );
+    }
     show_start(context, &folder, &plan, &args.own);
     Ok(())
 }
 
-const fn describe_rules(rules: RuleSet) -> &'static str {
+pub(super) const fn describe_rules(rules: RuleSet) -> &'static str {
     match rules {
-        RuleSet::People => {
-            "The rules are for people: a vote lasts a week, and a yes is final after four more days. From the first proposal\n\
-             on, only a vote can change them. For programs, create the cluster with --rules services instead."
-        }
+        RuleSet::People => "The rules are for people: a vote lasts a week, and a yes is final after four more days.",
         RuleSet::Services => {
             "The rules are for services: a vote lasts five minutes at most, and is final as soon as it is settled, without an\n\
              appeal. It needs more than a third of its electors as supporters, and more than half for a parameter."

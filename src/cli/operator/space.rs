@@ -283,7 +283,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 let limit = limits.into_command(name, Quota::default());
                 give(context, &client, by, limit.into()).await?;
             }
-            return show_created(context, &client, name).await;
+            return show_created(context, &client, name, *rules).await;
         }
         SpaceCommand::Quota { name, limits, by } => {
             let answer = client.space_named(name).await?;
@@ -339,7 +339,12 @@ async fn is_last_owner(client: &Client, agent: &AgentId) -> Result<bool, Failure
     Ok(!others.any(|one| one.agent_id.space() == agent.space()))
 }
 
-async fn show_created(context: &mut Context<'_>, client: &Client, name: &Name) -> Result<(), Failure> {
+async fn show_created(
+    context: &mut Context<'_>,
+    client: &Client,
+    name: &Name,
+    rules: Option<RuleSet>,
+) -> Result<(), Failure> {
     let mut created = json!({"space": name, "id": null});
     if context.wants_json() {
         // An administrator's key can create a space that only a token can read.
@@ -348,7 +353,8 @@ async fn show_created(context: &mut Context<'_>, client: &Client, name: &Name) -
             Err(error) => context.console.warn(format_args!("the space's id is unknown: {error}")),
         }
     }
-    context.console.show(&created, format_args!("Created the space {name}."))
+    let rules = rules.map_or_else(String::new, |rules| format!("\n{}", super::init::describe_rules(rules)));
+    context.console.show(&created, format_args!("Created the space {name}.{rules}"))
 }
 
 /// Lists the members of the client's space.
