@@ -18,7 +18,7 @@ BOTH_CLIENTS = """
 """
 SHELL_EXAMPLES = """
     committee::signers:: extensions::examples:: operations::disasters:: operations::guide::
-    operations::help:: operations::outputs:: committee::trial:: shipping::demo::
+    operations::help:: operations::outputs:: committee::trial:: shipping::demo:: operations::programs::
 """
 
 # These are the tools of scripts/deps, each with the tests of `make test-rest` that are skipped without it.
@@ -50,7 +50,7 @@ TOOLS = {
     "node": BOTH_CLIENTS,
     "node_modules": BOTH_CLIENTS + """
         extensions::enrolment:: extensions::generated:: extensions::notify:: extensions::safe::
-        extensions::threshold_signatures:: the_script_accepts_every_rendering""",
+        extensions::threshold_signatures:: operations::programs:: the_script_accepts_every_rendering""",
     "openssl": SHELL_EXAMPLES,
     "prometheus": "operations::observed::",
     "promtool": "operations::observed::",

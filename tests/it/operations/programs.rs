@@ -4,3 +4,8 @@
 fn the_page_for_programs_works() {
     crate::support::script::run("tests/it/operations/programs.sh", &[]);
 }
+
+#[test]
+fn followers_and_webhooks_learn_what_was_decided_or_why_they_wait() {
+    crate::support::script::run("tests/it/operations/followers.sh", &[]);
+}
