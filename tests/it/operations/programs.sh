@@ -37,4 +37,4 @@ grep -q '^50  (version 1, by prop_[0-9]*, verified)' printed || fail "$(<printed
 decide 25
 eventually grep -qx 25 checkout.percent
 eventually grep -q '"checkout":25' decided.jsonl
-[ "$(jq -sc 'map(.content.parameters.checkout)' decided.jsonl)" = '[50,25]' ] || fail "$(<decided.jsonl)"
+[ "$(jq -sc 'map(.document.content.parameters.checkout)' decided.jsonl)" = '[50,25]' ] || fail "$(<decided.jsonl)"
