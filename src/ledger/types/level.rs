@@ -304,9 +304,9 @@ levels! {
         pub has_elector_rights;
         /// A proposal gets a verdict when it has ended for good, and appeal windows begin again after a restore.
         pub(crate) has_verdicts;
-        /// Each space has parameters with versions, and no decision undoes a later one.
+        /// Each space has parameters with versions, and no decision undoes a later one. A proposal that sets `parameters` can have no action.
         pub has_versions;
-        /// The cluster has the policies for services, and the genesis document can choose them and name deciders.
+        /// The cluster has the policies for services, and the genesis document can choose them and name deciders. Changes of the cluster are refused until these can vote.
         pub(crate) has_rules_for_services;
         /// A restore has the event `cluster_restored`.
         pub(crate) announces_restores;
