@@ -142,6 +142,16 @@ impl<'a> HistoryReader<'a> {
                 break;
             }
         }
+        let (chosen, recorded) =
+            (opened.as_ref().map(|it| it.summary.incarnation), self.folder.register()?.incarnation);
+        if let Some(chosen) = chosen.filter(|it| *it > recorded)
+            && self.files.backups.iter().any(|it| it.origin.incarnation == recorded)
+        {
+            console.settle_doubt(format_args!(
+                "the newest backup is of incarnation {chosen}, but the operator's folder knows only {recorded}. Either that \
+                 folder is older than the last restore, or a copy from a drill has saved its backups here; then move them away"
+            ))?;
+        }
         opened.ok_or_else(|| {
             let what =
                 format_args!("{} has neither a backup of this cluster, nor the data of a node", self.dir.display());

@@ -237,3 +237,19 @@ fn an_old_backup_repeats_the_revocations_that_only_the_log_files_have() {
     let base = files(cluster).backups[0].path.file_name().unwrap().to_str().unwrap().to_owned();
     assert_eq!(cluster.cli_json(&format!("restore saved/{base} --dry-run"))["ended_again"], json!(["token tok_1"]));
 }
+
+#[test]
+fn the_backup_of_a_copy_does_not_pass_for_the_newest_moment() {
+    let cluster = &mut begun(Cluster::of(1));
+    fs::create_dir(cluster.world.path("saved")).unwrap();
+    cluster.cli_ok("snapshot save saved/real.aegis");
+    let register = cluster.read("c/operator/cluster.json");
+    cluster.restore_in_place("restore saved");
+    cluster.ready();
+    cluster.cli_ok("snapshot save saved/copy.aegis");
+    // A drill leaves the operator's folder as it is.
+    fs::write(cluster.world.path("c/operator/cluster.json"), register).unwrap();
+    let doubted = cluster.cli("restore saved --dry-run");
+    assert!(doubted.code == Some(1) && doubted.stderr.contains("a copy from a drill"), "{}", doubted.stderr);
+    cluster.cli_ok("restore saved --dry-run --yes");
+}
