@@ -23,6 +23,8 @@ use crate::types::{AuthorizedGroup, LedgerTime, Level, Ordinal, Principal, Propo
 /// The number of appellants whose grounds are kept.
 pub const APPELLANTS_MAX: usize = 100;
 const APPEALABLE: [Status; 3] = [Status::Approved, Status::Executed, Status::Appealed];
+/// A certificate that takes longer than this, or than a tenth of the appeal window, begins the window again.
+const CERTIFICATE_MS_MAX: u64 = 1_000;
 
 input! {
     /// Appeal against an approved decision
@@ -218,6 +220,18 @@ impl ProposalRecord {
 }
 
 impl Ledger {
+    /// Begins the appeal window again if the certificate is late, since appeals are refused until it is recorded. After a
+    /// prompt certificate, the window ends at the `final_after` of the statement.
+    pub(crate) fn restart_window_if_late(&self, record: &mut ProposalRecord, certified_at: LedgerTime) {
+        let Some((begin, end)) = record.appeals_begin().zip(record.appeals_end()) else {
+            return;
+        };
+        let prompt_ms = (end.0.saturating_sub(begin.0) / 10).min(CERTIFICATE_MS_MAX);
+        if self.core.level.has_verdicts() && begin < end && certified_at > begin.plus_ms(prompt_ms) {
+            record.appeals_from = Some(certified_at);
+        }
+    }
+
     /// Begins the appeal windows again that were open in a snapshot, since the restore may have lost appeals.
     pub(crate) fn restart_appeal_windows(
         &mut self,

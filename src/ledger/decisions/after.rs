@@ -283,6 +283,7 @@ impl Ledger {
         mut record: ProposalRecord,
         tally: &Tally,
     ) -> Result<(), ArchiveError> {
+        self.restart_window_if_late(&mut record, tx.time);
         let final_after = record.appeals_begin().map(|begin| record.final_after(begin.min(tx.time)));
         let is_urgent = record.category == Category::Emergency && tx.is_backed(&record, tally)?;
         if is_urgent || record.executed_at.is_some() {

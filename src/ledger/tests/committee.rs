@@ -187,6 +187,9 @@ fn execution_waits_for_the_certificate() {
     assert_eq!(refusal.code(), "not_certified");
     assert_eq!(refusal.problem_code().status(), 409);
     world.certify(1);
+    // Nobody could appeal before the certificate, so the window has begun again.
+    assert_eq!(world.administer(execute.clone()).unwrap_err().code(), "too_early");
+    world.now += (259_200 + 86_400) * 1_000;
     world.administer(execute).unwrap();
     assert_eq!(world.status(proposal), Status::Monitoring);
     assert!(query::is_certified(&world.tables, proposal).unwrap());

@@ -137,6 +137,35 @@ fn an_appeal_holds_the_verdict_back_and_the_second_vote_decides_it() {
 }
 
 #[test]
+fn a_late_certificate_begins_the_appeal_window_again() {
+    let certified_after = |level, delay_ms| {
+        let mut world = group(level, 7);
+        let no = world.propose();
+        world.sides(no, "ffffaaa");
+        world.tick_at(world.now + delay_ms);
+        world.recount_and_certify(no);
+        world.restart();
+        (world, no)
+    };
+    for delay_s in [2, 2 * DAY_S, 8 * DAY_S] {
+        let (mut world, no) = certified_after(Level::LATEST, delay_s * 1_000);
+        let mut late = world.again();
+        late.wait_s(3 * DAY_S);
+        appeal(&mut late, no, [5]);
+        assert_final_after(&mut world, no, 4 * DAY_S);
+        assert_proofs_verify(&world);
+    }
+
+    let (mut prompt, no) = certified_after(Level::LATEST, 1_000);
+    assert_eq!(prompt.view(no).record.next_at, Some(prompt.statement(1).unwrap().final_after));
+    assert_final_after(&mut prompt, no, 4 * DAY_S - 1);
+
+    let (mut released, no) = certified_after(Level::Nine, 8 * DAY_S * 1_000);
+    released.wait_s(1);
+    assert_eq!(released.status(no), Status::Implementation);
+}
+
+#[test]
 fn a_cancelled_vote_shows_no_count_and_a_draft_gets_no_verdict() {
     let mut world = group(Level::LATEST, 7);
     let [hidden, draft] = [true, false].map(|open| world.propose_with(json!({"open": open})).unwrap());

@@ -302,7 +302,7 @@ levels! {
         /// A decision belongs to its electors until it is final, and no setting of its author takes a voice away.
         /// **Before, one sham appeal ended the time for appeals, and an author could cancel a second vote.**
         pub has_elector_rights;
-        /// A proposal gets a verdict when it has ended for good, and appeal windows begin again after a restore.
+        /// A proposal gets a verdict when it has ended for good, and appeal windows begin again after a restore or a late certificate.
         pub(crate) has_verdicts;
         /// Each space has parameters with versions, and no decision undoes a later one. A proposal that sets `parameters` can have no action.
         pub has_versions;

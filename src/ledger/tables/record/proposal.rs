@@ -190,7 +190,7 @@ pub struct ProposalRecord {
     /// `None` unless the proposal is about a signer.
     #[serde(skip)]
     pub signer_use: Option<SignerUse>,
-    /// The time at which a restore has begun the appeal window again.
+    /// The time at which a restore or a late certificate has begun the appeal window again.
     #[serde(skip)]
     pub appeals_from: Option<LedgerTime>,
 }
