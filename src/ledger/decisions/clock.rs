@@ -5,8 +5,8 @@
 //! clocks were fixed. Ledger time then becomes the leader's timestamp of that command, so nobody can choose it freely.
 //! The command contains the wrong ledger time, so it has an effect only once, and only while that time is in force.
 //!
-//! Closed votes stay closed, and used approvals stay used. Everything that began under the wrong time begins again:
-//! rounds of voting, and the periods for appeals, reviews and objections.
+//! Closed votes stay closed, used approvals stay used, and verdicts stay. Everything that began under the wrong time and has
+//! not ended begins again: rounds of voting, and the periods for appeals, reviews and objections.
 
 use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
 use crate::memory::Ledger;
