@@ -36,7 +36,7 @@ VERDICT = {
 }  # fmt: skip
 WORDS = {
     "answer": ["yes", "no", "option"],
-    "asked": ["members", "deciders", "meeting", "chosen", "rule", "signer"],
+    "asked": ["members", "deciders", "meeting", "chosen", "rule", "signer", "arbiter"],
     "outcome": ["approved", "rejected", "no_quorum", "no_consensus", "cancelled", "expired"],
 }
 NUMBERS = ["electors", "final_at", "incarnation", "number", "opponents", "rule_version", "supporters"]

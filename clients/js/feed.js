@@ -50,10 +50,14 @@ async function verified({ incarnation, history, previous, verdicts: files }, spa
     return undefined;
   }
   let first = await verifyIn(space, files.at(-1));
-  const verdicts = [first];
+  const [verdicts, { unproved }] = [[first], first];
   for (const file of files.slice(0, -1).reverse()) {
     await checkPrevious(first, file.verdict);
-    first = await readVerdict(JSON.stringify(file), first.unproved);
+    first = await readVerdict(JSON.stringify(file), unproved);
+    // No committee vouches for a verdict from before its founding, so that one must pass alone.
+    if (!('closing' in first.statement)) {
+      first = await verifyIn(space, file);
+    }
     verdicts.push(first);
   }
   await checkContinues(cursor, first, previous);

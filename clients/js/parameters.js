@@ -110,7 +110,7 @@ export class ParameterReader {
     const { name, value, version } = JSON.parse(proof.leaf);
     // Half of a surrogate pair has the digest of the replacement character.
     const isCovered = !/\p{Cs}/u.test(proof.leaf) && await isInTree(proof.leaf, { ...proof, proof: proof.path }, changes);
-    if (!isCovered || name !== this.#name || !['members', 'deciders'].includes(asked)) {
+    if (!isCovered || name !== this.#name || !['members', 'deciders', 'arbiter'].includes(asked)) {
       throw new Invalid(`the proof does not show that a vote of the whole space has set ${this.#name}`);
     }
     return { name, value, version: Number(version), proposal, incarnation, unproved };

@@ -41,8 +41,9 @@ const FILE = {
   },
 };
 const VERDICT = {
-  answer: /^(yes|no|option)$/, asked: /^(members|deciders|meeting|chosen|rule|signer)$/, 'changes?': DIGEST, 'closing?': DIGEST,
-  cluster: DIGEST, 'conflict?': PROPOSAL, 'elected?': [TEXT], electors: NUMBER, final_at: NUMBER, incarnation: NUMBER, number: NUMBER,
+  answer: /^(yes|no|option)$/, asked: /^(members|deciders|meeting|chosen|rule|signer|arbiter)$/, 'changes?': DIGEST,
+  'closing?': DIGEST, cluster: DIGEST, 'conflict?': PROPOSAL, 'elected?': [TEXT], electors: NUMBER, final_at: NUMBER,
+  incarnation: NUMBER, number: NUMBER,
   'opponents?': NUMBER, outcome: /^(approved|rejected|no_quorum|no_consensus|cancelled|expired)$/, 'previous?': DIGEST,
   proposal: PROPOSAL, proposal_digest: DIGEST, 'rule?': TEXT, 'rule_version?': NUMBER, 'signer?': TEXT, space: TEXT,
   'supporters?': NUMBER, version: /^1$/,
@@ -50,8 +51,10 @@ const VERDICT = {
 /** @type {Record<string, string>} */
 const GROUPS = {
   members: 'the members', deciders: "the cluster's deciders", meeting: 'a meeting',
-  chosen: 'electors whom the author has chosen', signer: 'the people of a signer',
+  chosen: 'electors whom the author has chosen', signer: 'the people of a signer', arbiter: "the policy's arbiter",
 };
+// An error shows this many characters of a content.
+const SHOWN_MAX = 400;
 // The strings and the numbers in valid JSON.
 const LITERALS = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
@@ -219,7 +222,7 @@ function difference(found, { space = 'default', rule, ruleVersion, action, targe
   const { $content } = exact(read(found.text).document);
   const content = rule === undefined ? $content : $content?.$action;
   if (content === undefined || canonical(content) !== exactContent) {
-    return 'has another content';
+    return `has another content: ${shown(content)}`;
   }
   const other = Object.entries({ action, target }).find(([field, value]) => (document[field] ?? undefined) !== value);
   return other && `has ${named(other[0], document[other[0]])}, but ${named(...other)} is expected`;
@@ -283,9 +286,22 @@ function exact(text) {
   return parse(text.replace(LITERALS, (literal) => (literal.startsWith('"') ? `"$${literal.slice(1)}` : `"${literal}"`)));
 }
 
+/**
+ * Returns the beginning of the JSON text of a value from `exact`.
+ * @param {unknown} content
+ */
+function shown(content) {
+  const text = [...canonical(content ?? null).replace(LITERALS, (it) => (it[1] === '$' ? `"${it.slice(2)}` : it.slice(1, -1)))];
+  return text.slice(0, SHOWN_MAX).join('') + (text.length > SHOWN_MAX ? '...' : '');
+}
+
 /** @param {unknown} content */
 function textOf(content) {
-  JSON.stringify(content, (_, value) => {
+  JSON.stringify(content, (name, value) => {
+    // JSON leaves such a field out, so a misspelled variable would match a content without it.
+    if (value === undefined) {
+      throw new TypeError(`\`${name}\` in the content is undefined`);
+    }
     if (Number.isInteger(value) && !Number.isSafeInteger(value)) {
       throw new RangeError(`JavaScript may have rounded ${value}; pass the content as JSON text`);
     }

@@ -7,6 +7,9 @@ use serde_json::value::RawValue;
 
 use crate::verdict::ProvenVerdict;
 
+/// An error shows this many characters of a content.
+const SHOWN_MAX: usize = 400;
+
 /// The decision on which a program may act.
 #[derive(Clone, Debug)]
 pub struct Expectation {
@@ -57,10 +60,15 @@ pub enum OtherDecision {
     Group { proposal: ProposalNo, found: String, expected: String },
     #[error("the document of {0} is erased, so nothing shows its content")]
     Erased(ProposalNo),
-    #[error("{0} has another content")]
-    Content(ProposalNo),
+    #[error("{0} has another content: {text}", text = shortened(.1))]
+    Content(ProposalNo, String),
     #[error("{proposal} has {}, but {} is expected", named(field, found.as_deref()), named(field, expected.as_deref()))]
     Field { proposal: ProposalNo, field: &'static str, found: Option<String>, expected: Option<String> },
+}
+
+fn shortened(content: &str) -> String {
+    let kept = String::from_iter(content.chars().take(SHOWN_MAX));
+    if kept.len() < content.len() { kept + "..." } else { kept }
 }
 
 fn named(field: &str, value: Option<&str>) -> String {
@@ -83,6 +91,7 @@ fn group(asked: Asked, name: Option<&Name>, version: Option<u32>) -> String {
         (Asked::Rule, None) => format!("the approvers under the rule {name}"),
         (Asked::Rule, Some(version)) => format!("the approvers under version {version} of the rule {name}"),
         (Asked::Signer, _) => format!("the people of the signer {name}"),
+        (Asked::Arbiter, _) => "the policy's arbiter".to_owned(),
     }
 }
 
@@ -116,15 +125,17 @@ impl ProvenVerdict {
             return Err(OtherDecision::Group { proposal, found: group_of(verdict), expected });
         }
         let document = self.document.as_deref().ok_or(OtherDecision::Erased(proposal))?;
-        let other_content = || OtherDecision::Content(proposal);
-        let fields: DecidedFields = serde_json::from_str(document).map_err(|_| other_content())?;
+        let other_content = |found: &str| OtherDecision::Content(proposal, found.to_owned());
+        let fields: DecidedFields = serde_json::from_str(document).map_err(|_| other_content(document))?;
         let content = match verdict.asked {
-            Asked::Rule => Approval::read(fields.content.get()).map_err(|_| other_content())?.action,
+            Asked::Rule => {
+                Approval::read(fields.content.get()).map_err(|_| other_content(fields.content.get()))?.action
+            }
             _ => fields.content,
         };
         // A document is canonical.
         if content.get() != expected.content {
-            return Err(other_content());
+            return Err(other_content(content.get()));
         }
         for (field, found, expected) in
             [("action", fields.action, &expected.action), ("target", fields.target, &expected.target)]

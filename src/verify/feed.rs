@@ -80,8 +80,7 @@ impl VerdictCursor {
             return Err(VerdictFault::Previous(first.verdict.number).into());
         }
         verdicts.push(first);
-        verdicts.reverse();
-        Ok(verdicts)
+        verdicts.into_iter().rev().map(|verdict| Ok(verdict.accepted(trust)?)).collect()
     }
 
     fn check_history(&self, page: &VerdictPage) -> Result<(), PageFault> {

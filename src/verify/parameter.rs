@@ -23,7 +23,8 @@ impl ProvenVerdict {
         }
         let leaf = leaf_hash(parameter.leaf().as_bytes());
         let is_covered = verdict.changes.is_some_and(|root| verify_inclusion(&leaf, index, size, path, &root).is_ok());
-        let is_by_all = matches!(verdict.asked, Asked::Members | Asked::Deciders);
+        // The ledger also sets a parameter if the whole space has found no consensus, and its arbiter approves.
+        let is_by_all = matches!(verdict.asked, Asked::Members | Asked::Deciders | Asked::Arbiter);
         (is_covered && is_by_all && verdict.proposal == parameter.proposal).ok_or(VerdictFault::Parameter)
     }
 }

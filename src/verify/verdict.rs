@@ -80,10 +80,18 @@ impl ProvenVerdict {
                 }
                 Some(check_proof(&file.verdict, &verdict, proof, epochs.committee(proof.epoch)?)?)
             }
-            None if trust.accepts_uncertified && trust.genesis.committee().is_none() => None,
-            None => return Err(VerdictFault::Uncertified),
+            None => None,
         };
-        Ok(Self { verdict, document: file.document, signed_by })
+        Self { verdict, document: file.document, signed_by }.accepted(trust)
+    }
+
+    /// No committee vouches for a verdict without a certified closing, even if it has signed a later one that names it.
+    pub(crate) fn accepted(self, trust: VerdictTrust<'_>) -> Result<Self, VerdictFault> {
+        if self.verdict.closing.is_some() {
+            return Ok(self);
+        }
+        let is_accepted = trust.accepts_uncertified && trust.genesis.committee().is_none();
+        is_accepted.then_some(Self { signed_by: None, ..self }).ok_or(VerdictFault::Uncertified)
     }
 
     /// Verifies the verdict that this one names as the one before. Its file needs no proof.

@@ -31,6 +31,11 @@ async function judge(given) {
   }
 }
 
-for (const given of JSON.parse(read(process.argv[2]))) {
+const cases = JSON.parse(read(process.argv[2]));
+const [yes] = cases;
+await assert.rejects(verify(read(yes.file), read(yes.genesis), { content: { deploy: undefined } }), TypeError);
+await assert.rejects(verify(read(yes.file), read(yes.genesis), { content: {} }), { message: `prop_3 has another content: ${yes.content}` });
+
+for (const given of cases) {
   console.log(await judge(given));
 }

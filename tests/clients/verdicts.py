@@ -29,5 +29,11 @@ def judge(case: dict[str, Any]) -> str:
     return "yes"
 
 
-for listed in json.loads(read(sys.argv[1])):
+cases = json.loads(read(sys.argv[1]))
+try:
+    verify(read(cases[0]["file"]), read(cases[0]["genesis"]), content={})
+except OtherDecision as other:
+    assert str(other) == f"prop_3 has another content: {cases[0]['content']}"
+
+for listed in cases:
     print(judge(listed))

@@ -86,7 +86,7 @@ class ParameterReader:
         verdict, leaf = self._space.verify(proof["verdict"]), parse_json(proof["leaf"])
         said = verdict.statement
         is_covered = is_in_tree(proof["leaf"], {**proof, "proof": proof["path"]}, said.get("changes", ""))
-        if not is_covered or leaf["name"] != self._name or said["asked"] not in ("members", "deciders"):
+        if not is_covered or leaf["name"] != self._name or said["asked"] not in ("members", "deciders", "arbiter"):
             raise Invalid(f"the proof does not show that a vote of the whole space has set {self._name}")
         version, incarnation = int(leaf["version"]), int(said["incarnation"])
         return Parameter(self._name, leaf["value"], version, said["proposal"], incarnation, verdict.unproved)

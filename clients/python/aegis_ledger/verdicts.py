@@ -25,7 +25,7 @@ FILE = {
     },
 }  # fmt: skip
 VERDICT = {
-    "answer": "yes|no|option", "asked": "members|deciders|meeting|chosen|rule|signer", "changes?": DIGEST,
+    "answer": "yes|no|option", "asked": "members|deciders|meeting|chosen|rule|signer|arbiter", "changes?": DIGEST,
     "closing?": DIGEST, "cluster": DIGEST, "conflict?": PROPOSAL, "elected?": [TEXT], "electors": NUMBER,
     "final_at": NUMBER, "incarnation": NUMBER, "number": NUMBER, "opponents?": NUMBER,
     "outcome": "approved|rejected|no_quorum|no_consensus|cancelled|expired", "previous?": DIGEST,
@@ -35,7 +35,10 @@ VERDICT = {
 GROUPS = {
     "members": "the members", "deciders": "the cluster's deciders", "meeting": "a meeting",
     "chosen": "electors whom the author has chosen", "signer": "the people of a signer",
+    "arbiter": "the policy's arbiter",
 }  # fmt: skip
+# An error shows this many characters of a content.
+SHOWN_MAX = 400
 
 
 class Verdict(NamedTuple):
@@ -124,7 +127,8 @@ class Expectation:
         if self.rule is not None:
             content = content.get("action", ...) if isinstance(content, dict) else ...
         if content != self.content:
-            return "has another content"
+            text = "null" if content is ... else _written(content)
+            return f"has another content: {text[:SHOWN_MAX]}{'...' if len(text) > SHOWN_MAX else ''}"
         for field, expected in self.fields.items():
             if (value := found.document.get(field)) != expected:
                 return f"has {_named(field, value)}, but {_named(field, expected)} is expected"
@@ -245,6 +249,15 @@ def _exact(text: str) -> Any:
         text.removeprefix("\ufeff"), parse_int=_Number, parse_float=_Number, parse_constant=refuse,
         object_pairs_hook=unique_members,
     )  # fmt: skip
+
+
+def _written(value: Any) -> str:
+    """Returns the JSON text of a value from `_exact`."""
+    if isinstance(value, _Number):
+        return value.text
+    if isinstance(value, dict):
+        return "{" + ",".join(f"{canonical(name)}:{_written(part)}" for name, part in value.items()) + "}"
+    return "[" + ",".join(map(_written, value)) + "]" if isinstance(value, list) else canonical(value)
 
 
 def _group(asked: str, rule: str | None, version: int | str | None) -> str:

@@ -26,6 +26,8 @@ words! {
         Rule = "rule",
         /// The people of a signer.
         Signer = "signer",
+        /// The policy's arbiter, after the electors have found no consensus.
+        Arbiter = "arbiter",
     }
 }
 
@@ -126,7 +128,7 @@ impl Verdict {
         verdict.transpose().map_err(|error| ArchiveError { reason: format!("{no}: {error}") })
     }
 
-    /// Returns true unless somebody has picked the electors: the author, a rule for approvals, or a signer.
+    /// Returns true unless an arbiter has ruled, or the author, a rule for approvals or a signer has picked the electors.
     pub const fn is_of_group(&self) -> bool {
         matches!(self.asked, Asked::Members | Asked::Deciders | Asked::Meeting)
     }

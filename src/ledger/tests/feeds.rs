@@ -2,9 +2,10 @@
 
 use aegis_ledger::*;
 use aegis_testkit::*;
-use aegis_verify::{PageFault, VerdictCursor, VerdictTrust};
+use aegis_verify::{PageFault, VerdictCursor, VerdictFault, VerdictTrust};
 
 use crate::parameters::services;
+use crate::proofs::foundings;
 use crate::restores::restored;
 use crate::safeguards::decide;
 
@@ -110,4 +111,18 @@ fn each_space_gets_the_event_of_a_restore() {
         let last = crate::space_index::events(&after.tables, &reader, 0).pop().unwrap();
         assert_eq!(last.kind, EventKind::ClusterRestored { space, incarnation: 7, kept });
     }
+}
+
+#[test]
+fn a_verdict_from_before_a_founding_is_uncertified_although_a_signed_one_follows() {
+    let (world, _) = aegis_testkit::verdicts::founded_between_verdicts();
+    let (foundings, mut cursor) = (foundings(&world), VerdictCursor::new(world.genesis.cluster_id(), None));
+    let trust =
+        |accepts_uncertified| VerdictTrust { genesis: &world.genesis, foundings: &foundings, accepts_uncertified };
+    let refused = cursor.verify(page(&world, 0, 9), trust(false));
+    assert!(matches!(refused, Err(PageFault::Invalid(VerdictFault::Uncertified))), "{refused:?}");
+    let verdicts = cursor.verify(page(&world, 0, 9), trust(true)).unwrap();
+    assert_eq!(Vec::from_iter(verdicts.iter().map(|it| it.signed_by().is_some())), [false, true]);
+    cursor.advance(&verdicts[0]);
+    assert_eq!(cursor.verify(page(&world, 1, 9), trust(false)).unwrap().len(), 1);
 }

@@ -141,6 +141,9 @@ fn the_arbiter_decides_if_the_last_round_did_not() {
         assert_eq!(statement.ruling, Some(rule(no, approve).digest()));
         world.recount_and_certify(no);
         world.restart();
+        world.final_file(no);
+        let verdict = world.verdict(no).unwrap();
+        assert_eq!((verdict.outcome, verdict.asked, verdict.is_of_group()), (outcome, Asked::Arbiter, false));
     }
 }
 

@@ -117,6 +117,8 @@ fn without_a_quorum_nothing_is_decrypted() {
     assert_eq!(world.tables.rows(Table::PartialDecryptions), 0);
     let keys = query::joint_keys(&world.tables).unwrap();
     assert!(keys.iter().all(|it| it.key() != key), "the seats keep their secrets");
+    let verdict = world.verdict(no).unwrap();
+    assert_eq!((verdict.outcome, verdict.supporters, verdict.opponents), (Outcome::NoQuorum, None, None));
     world.restart();
 }
 

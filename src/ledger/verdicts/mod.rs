@@ -147,14 +147,14 @@ impl Ledger {
             true => (VerdictAnswer::Option, elected(tx, &record)?),
             false => (VerdictAnswer::No, Vec::new()),
         };
+        let closing = tx.read::<ClosingRecord>(closed.ordinal)?.ok_or_else(missing)?;
         // The answers of a cancelled vote can be hidden.
-        let tally = tx.read::<ClosingRecord>(closed.ordinal)?.ok_or_else(missing)?.tally;
-        let tally = (outcome != Outcome::Cancelled).then_some(tally);
+        let tally = (outcome != Outcome::Cancelled && !is_undecrypted(tx, frozen, &closing)?).then_some(closing.tally);
         let settings = tx.read::<ProposalSettings>(no)?.unwrap_or_default();
         let mut log = tx.read::<VerdictLog>(space.as_ref())?.unwrap_or_default();
         let verdict = Verdict {
             answer,
-            asked: asked(tx, no, frozen, &settings)?,
+            asked: if closing.ruling.is_some() { Asked::Arbiter } else { asked(tx, no, frozen, &settings)? },
             changes: changes.root(),
             closing: certified_digest(&tx.with_changes(), closed.ordinal)?,
             cluster: self.trust.cluster_id,
@@ -188,6 +188,15 @@ impl Ledger {
 fn stored(tx: &Transaction<'_>, no: ProposalNo) -> Result<ProposalRecord, ArchiveError> {
     let record = tx.read::<ProposalRecord>(no)?;
     record.ok_or_else(|| ArchiveError { reason: format!("{no} awaits its verdict and has no record") })
+}
+
+/// Returns true for a secret round that has missed its quorum before the decryption. Its tally shows only the turnout.
+fn is_undecrypted(tx: &Transaction<'_>, frozen: &FrozenTerms, closing: &ClosingRecord) -> Result<bool, ArchiveError> {
+    if frozen.joint_key.is_none() || closing.outcome != Outcome::NoQuorum {
+        return Ok(false);
+    }
+    let before = closing.supersedes.map(|ordinal| tx.read::<ClosingRecord>(ordinal)).transpose()?.flatten();
+    Ok(before.is_none_or(|before| (before.round, before.outcome) != (closing.round, Outcome::Sealed)))
 }
 
 fn asked(

@@ -187,7 +187,9 @@ pub fn cases() -> Vec<VerdictCase> {
     let mut plain = World::with_agents(3);
     let no = decided(&mut plain, content(), "fff");
     let without_committee = plain.final_file(no);
+    let (by_arbiter, arbitrated) = ruled_by_arbiter();
     for (name, file, genesis, founding, demand, right) in [
+        ("an arbiter has overruled the majority", &by_arbiter, &arbitrated, None, content(), "other"),
         ("the founding is not accepted", &afterwards, &genesis, None, content(), "invalid"),
         ("the founding is accepted", &afterwards, &genesis, Some(founding.clone()), content(), "yes"),
         ("it is older than the founding", &yes, &genesis, Some(founding), content(), "yes"),
@@ -205,6 +207,29 @@ pub fn cases() -> Vec<VerdictCase> {
         });
     }
     cases
+}
+
+fn ruled_by_arbiter() -> (String, Genesis) {
+    let mut world = World::with_committee(4).and_agents(7);
+    let policy = crate::standard(|policy| {
+        (policy.threshold, policy.max_rounds, policy.arbiter) = (Ratio::per_mille(667), 2, Some(id(1)));
+    });
+    world.install(policy).unwrap();
+    let proposal = decided(&mut world, content(), "fffaaaa");
+    world.sides(proposal, "fffaaaa");
+    world.certify_waiting();
+    world.act(agent(1), acts::Rule { proposal, approve: true, reason: "It is urgent".to_owned() }.into()).unwrap();
+    (world.final_file(proposal), world.genesis.clone())
+}
+
+/// Returns a cluster with one verdict from before its first committee and one from after, and the text of the founding.
+pub fn founded_between_verdicts() -> (World, String) {
+    let mut world = World::with_agents(3);
+    decided(&mut world, content(), "aaa");
+    let founding = found(&mut world);
+    decided(&mut world, content(), "aaa");
+    world.sign_verdicts();
+    (world, founding)
 }
 
 /// Replaces the committee, and returns the text of the founding.
