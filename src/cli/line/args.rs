@@ -162,8 +162,7 @@ impl CliCommand {
             | Self::Election(ElectionVerb::Count(_))
             | Self::Panel(panel::PanelCommand::Measure(_))
             | Self::Completions(_) => &GlobalOption::ALL,
-            Self::Verify(args) if args.expects_content() => &[Endpoint, TokenFile, CaFile, Stale, Timeout],
-            Self::Verify(_) => &GlobalOption::ALL,
+            Self::Verify(_) => &[Endpoint, TokenFile, CaFile, Stale, Timeout],
             Self::Mirror(_) => &[Endpoint, TokenFile, Space, Stale],
             // These work on the whole cluster.
             Self::Init(_)

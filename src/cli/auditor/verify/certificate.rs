@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::value::RawValue;
 
 use super::checks::PrintedChecks;
-use super::text::to_text;
+use super::text::{one_round, to_text};
 use super::{TrustRoots, in_order};
 use crate::connection::verification::VerifiedFiles;
 use crate::terminal::failure::Failure;
@@ -70,7 +70,7 @@ pub(super) fn verify(
     let statement = &decision.statement;
     let CertificateFile::DecisionFile(file) = &file else {
         let explanation = Explanation::of_statement(statement);
-        return printed.finish(CertificateJson::of(&decision), explain(&decision, &explanation));
+        return printed.finish(CertificateJson::of(&decision), explain(&decision, &explanation, None));
     };
     let explanation = match DecisionTexts::read(&file.document, &file.result) {
         Ok(texts) => Explanation::of_decision(statement, &texts, None),
@@ -85,16 +85,17 @@ pub(super) fn verify(
         result: serde_json::from_str(&file.result).ok(),
         ..CertificateJson::of(&decision)
     };
-    printed.finish(found, explain(&decision, &explanation))
+    printed.finish(found, explain(&decision, &explanation, Some(&file.document)))
 }
 
 /// Describes the decision, what the certificate proves, and how to check the ballots.
-fn explain(decision: &Decision, explanation: &Explanation) -> String {
+fn explain(decision: &Decision, explanation: &Explanation, document: Option<&str>) -> String {
     format!(
         "{}\n\n{} To check the ballots, verify the bundle:\n  \
-         aegis proposal bundle {} --out FILE\n  aegis verify --bundle FILE",
+         aegis proposal bundle {} --out FILE\n  aegis verify --bundle FILE\n\n{}",
         to_text(explanation),
         certificate_proves(decision),
         decision.statement.proposal,
+        one_round(&decision.statement, document),
     )
 }

@@ -30,7 +30,7 @@ use clap::parser::ValueSource;
 use clap::{ArgMatches, Args};
 use tempfile::NamedTempFile;
 
-use crate::connection::context::Context;
+use crate::connection::context::{Context, GlobalOption};
 use crate::connection::verification::{VerifiedFiles, unknown_committee, unknown_epoch};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -39,6 +39,9 @@ use checks::PrintedChecks;
 pub(crate) use fork::ForkJson;
 
 const OTHER_PROOFS: [&str; 3] = ["fork", "export", "minutes"];
+/// The options that do not go with `--content`. clap does not demand a required option that conflicts with a given one, so
+/// an option that requires another one must repeat its conflicts.
+const NOT_FOR_VERDICTS: [&str; 7] = ["bundle", "fork", "export", "minutes", "cluster_id", "anchor", "with"];
 
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
@@ -56,14 +59,14 @@ pub(crate) struct VerifyArgs {
         long,
         value_name = "JSON",
         requires = "genesis",
-        conflicts_with_all = ["bundle", "fork", "export", "minutes", "cluster_id", "anchor", "with"]
+        conflicts_with_all = NOT_FOR_VERDICTS
     )]
     content: Option<String>,
     /// With --content: the action that the proposal must have; by default none
-    #[arg(long, requires = "content", hide_short_help = true)]
+    #[arg(long, requires = "content", conflicts_with_all = NOT_FOR_VERDICTS, hide_short_help = true)]
     action: Option<String>,
     /// With --content: the target that the proposal must have; by default none
-    #[arg(long, requires = "content", hide_short_help = true)]
+    #[arg(long, requires = "content", conflicts_with_all = NOT_FOR_VERDICTS, hide_short_help = true)]
     target: Option<String>,
     /// Accept a verdict from a cluster without a committee, which anybody can forge
     #[arg(long, hide_short_help = true, conflicts_with_all = ["bundle", "fork", "export", "minutes"])]
@@ -106,10 +109,10 @@ pub(crate) struct VerifyArgs {
     #[arg(long, value_name = "NAME", conflicts_with_all = OTHER_PROOFS)]
     rule: Option<Name>,
     /// With --rule: the version that the rule must have; by default any
-    #[arg(long, value_name = "N", requires = "rule")]
+    #[arg(long, value_name = "N", requires = "rule", conflicts_with_all = OTHER_PROOFS)]
     rule_version: Option<u32>,
     /// For a bundle, with --rule: the id of the rule's space, which `aegis space show` prints; by default the space `default`
-    #[arg(long, value_name = "ID", requires = "rule", conflicts_with = "content", hide_short_help = true)]
+    #[arg(long, value_name = "ID", requires = "rule", conflicts_with = "content", conflicts_with_all = OTHER_PROOFS, hide_short_help = true)]
     rule_space: Option<SpaceId>,
 }
 
@@ -209,7 +212,9 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
         return Err(Failure::say(Exit::Usage, "--cluster-id cannot be used with --genesis"));
     }
     let pinned = args.roots.genesis()?;
-    let expected = args.expectation(context.global.space.as_ref())?;
+    // A variable that somebody has left in the environment must not change whose yes is accepted.
+    let space = context.global.space.as_ref().filter(|_| context.global.typed.contains(&GlobalOption::Space));
+    let expected = args.expectation(space)?;
     let printed = PrintedChecks::new(&mut context.console);
     if let (Some(proof), Some(genesis)) = (&args.fork, &pinned) {
         return fork::verify(printed, args.files(proof), genesis, &args.roots);
@@ -240,7 +245,11 @@ fn verify_file(
     let read = trusted::open_bundle(path)?.read_to_end(&mut bytes);
     read.map_err(Failure::context(format!("cannot read {}", path.display())))?;
     let file = CertificateFile::parse(&bytes);
-    let is_verdict = matches!((&file, &expected), (Err(FormError::Verdict), _) | (Err(FormError::Json(_)), Some(_)));
+    let is_foreign = match &file {
+        Ok(CertificateFile::Certificate(envelope)) => Certificate::parse(envelope).is_err(),
+        other => matches!(other, Err(FormError::Json(_))),
+    };
+    let is_verdict = matches!(file, Err(FormError::Verdict)) || (is_foreign && expected.is_some());
     match (&pinned, &expected) {
         (Some(genesis), _) if is_verdict && !args.needs_bundle() => {
             verdict::verify(printed, args, (path, &bytes), genesis, expected.as_ref())

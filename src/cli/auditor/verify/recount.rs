@@ -9,7 +9,7 @@ use aegis_verify::{Anchor, Approvers, BundleFile, DecisionFile, DemandedRule, Pi
 use serde::Serialize;
 
 use super::checks::PrintedChecks;
-use super::text::to_text;
+use super::text::{one_round, to_text};
 use crate::connection::verification::VerifiedFiles;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -82,7 +82,8 @@ pub(super) fn verify(
             statement.proposal
         ));
     }
-    printed.finish(found, format_args!("{}{rests_on}", to_text(&explanation)))
+    let one_round = one_round(statement, Some(proven.document()));
+    printed.finish(found, format_args!("{}{rests_on}\n\n{one_round}", to_text(&explanation)))
 }
 
 /// Creates the decision file for the decision that a bundle proves.

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use aegis_explain::Explanation;
+use aegis_ledger::{DEFAULT_SPACE, Document, SpaceId, Statement};
 
 use crate::terminal::console::plain;
 
@@ -20,4 +21,18 @@ pub(super) fn to_text(explanation: &Explanation) -> String {
         }
     }
     text
+}
+
+/// Says that a file shows one round, and in which space. Only the `document` names the space.
+pub(super) fn one_round(statement: &Statement, document: Option<&str>) -> String {
+    let place = match document.and_then(|text| Document::parse(text).ok()) {
+        Some(document) => format!("in the space {}", document.space.as_ref().map_or(DEFAULT_SPACE, SpaceId::as_str)),
+        None => "and not its space".to_owned(),
+    };
+    let (round, proposal) = (statement.round, statement.proposal);
+    format!(
+        "This file shows only round {round} of {proposal}, {place}. It does not show whether the decision\n\
+         is final, or whether an appeal or a later round has replaced it. The verdict does:\n  \
+         aegis proposal verdict {proposal} --out FILE"
+    )
 }

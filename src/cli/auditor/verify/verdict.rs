@@ -24,14 +24,10 @@ struct VerdictJson<'v> {
 }
 
 impl VerifyArgs {
-    pub(crate) const fn expects_content(&self) -> bool {
-        self.content.is_some()
-    }
-
     /// Returns the decision that `--content` and the options beside it name.
     pub(super) fn expectation(&self, space: Option<&Name>) -> Result<Option<Expectation>, Failure> {
         let Some(content) = &self.content else {
-            return Ok(None);
+            return space.map_or(Ok(None), |_| Err(Failure::say(Exit::Usage, "--space needs a verdict and --content")));
         };
         let json = if content.trim_start().starts_with('{') {
             content.clone()
@@ -50,7 +46,7 @@ impl VerifyArgs {
 }
 
 fn not_an_id(space: &Name) -> Failure {
-    Failure::say(Exit::Usage, format_args!("--space or AEGIS_SPACE is {space}, but a verdict names a space by its id"))
+    Failure::say(Exit::Usage, format_args!("--space is {space}, but a verdict names a space by its id"))
         .advise(format_args!("`aegis space show {space}` prints it"))
 }
 

@@ -59,6 +59,7 @@ fn a_decision_file_is_explained_in_words() {
         assert!(out.contains(line), "{out}");
     }
     assert!(out.contains("It does not prove how anybody voted"), "{out}");
+    assert!(out.contains("This file shows only round 1 of prop_7, in the space default."), "{out}");
 }
 
 #[test]
@@ -69,6 +70,7 @@ fn the_certificate_in_a_decision_file_is_unchanged() {
     let (exit, out, err) = verify_file(file["certificate"].as_str().unwrap(), &[]);
     assert_eq!(exit, Exit::Done, "{out}{err}");
     assert!(out.contains("prop_7 is approved: round 1"), "{out}");
+    assert!(out.contains("This file shows only round 1 of prop_7, and not its space."), "{out}");
 }
 
 #[test]

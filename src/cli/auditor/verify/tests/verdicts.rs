@@ -1,12 +1,15 @@
 //! The command, the clients and the example judge the same verdicts.
 
+use std::ffi::OsString;
 use std::process::Command;
 
-use aegis_testkit::verdicts::{VerdictCase, cases};
+use aegis_testkit::verdicts::{VerdictCase, cases, founded_between_verdicts};
 use serde_json::{Value, json};
 
 use super::judges::project;
 use super::{VerifyFolder, genesis};
+use crate::connection::context::Context;
+use crate::terminal::console::tests::console;
 use crate::terminal::failure::Exit;
 use crate::tests::aegis;
 
@@ -60,6 +63,10 @@ fn without_a_content_the_first_line_says_what_is_decided_and_where() {
     for (name, expected) in [
         ("the members have said yes", "prop_3 is final: yes, by the members, in the space default"),
         ("a rejection", "prop_2 is final: no (rejected), by the members, in the space default"),
+        (
+            "an arbiter has overruled the majority",
+            "prop_1 is final: yes, by the policy's arbiter, in the space default",
+        ),
         ("an election", "prop_7 is final: elected x, by the members, in the space default"),
         ("one colleague has approved it", "prop_8 is final: yes, by the approvers under version 1 of the rule coffee,"),
     ] {
@@ -94,6 +101,73 @@ fn a_genuine_certificate_is_no_verdict() {
 }
 
 #[test]
+fn a_refusal_shows_the_decided_content_or_says_that_the_file_is_no_verdict() {
+    let (folder, cases) = (VerifyFolder::new(&genesis(4)), cases());
+    let mut arguments = written(&folder, &cases[..1]).remove(0);
+    let decided = arguments["content"].as_str().unwrap().to_owned();
+    arguments["content"] = json!(decided.replace(":3", ":3.0"));
+    let (exit, _, err) = verify(&arguments);
+    assert!(exit == Exit::OtherDecision && err.contains(r#"has another content: {"deploy":"X","dry":false,"#), "{err}");
+    arguments["file"] = json!(folder.put("foreign.json", decided));
+    let (exit, out, err) = verify(&arguments);
+    assert!(exit == Exit::Negative && out.is_empty() && err.contains("it is not a verdict"), "{out}{err}");
+}
+
+#[test]
+fn an_expectation_that_would_not_be_checked_is_a_usage_error() {
+    let (folder, cases) = (VerifyFolder::new(&genesis(4)), cases());
+    let Value::Object(all) = written(&folder, &cases[..1]).remove(0) else { panic!("the arguments are an object") };
+    for proof in ["file", "bundle", "export", "fork", "minutes"] {
+        for (option, value) in [("action", "restart"), ("target", "db"), ("space", "default"), ("rule_version", "1")] {
+            let (exit, out, err) = verify(&json!({proof: all["file"], "genesis": all["genesis"], option: value}));
+            assert_eq!(exit, Exit::Usage, "{proof} with {option}: {out}{err}");
+        }
+    }
+}
+
+#[test]
+fn a_space_from_the_environment_does_not_change_the_expected_group() {
+    let (folder, cases) = (VerifyFolder::new(&genesis(4)), cases());
+    let all = written(&folder, &cases);
+    for (name, expected) in [("that space is expected", Exit::OtherDecision), ("another space is expected", Exit::Done)]
+    {
+        let case = &all[cases.iter().position(|case| case.name == name).unwrap()];
+        let [file, genesis, content, space] =
+            ["file", "genesis", "content", "space"].map(|it| case[it].as_str().unwrap());
+        let words = ["aegis", "verify", file, "--genesis", genesis, "--content", content, "--space", space];
+        let mut args = crate::line::read(words.map(OsString::from).into()).unwrap();
+        // The option now looks as if it came from its variable, which a test cannot set for itself alone.
+        args.global.typed.clear();
+        let mut context = Context::new(console(false).0, &mut args.global);
+        let ended = args.command.run(&mut context);
+        assert_eq!(context.console.finish(ended), expected, "{name}");
+    }
+}
+
+fn output_of(program: &str, script: &str, input: &str) -> (String, String) {
+    let output = Command::new(program)
+        .args([project(&format!("tests/clients/{script}")), input.into()])
+        .env("PYTHONPATH", format!("{}:{}", project("clients/python").display(), project("examples").display()))
+        .env("PYTHONDONTWRITEBYTECODE", "1")
+        .output()
+        .unwrap();
+    let err = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert!(output.status.success(), "{script}: {err}");
+    (String::from_utf8(output.stdout).unwrap(), err)
+}
+
+#[test]
+fn the_feeds_of_the_clients_take_a_verdict_from_before_a_founding_as_uncertified() {
+    aegis_testkit::needs!("python3-cryptography");
+    let (world, founding) = founded_between_verdicts();
+    let page = aegis_ledger::query::verdict_page(&world.tables, &world.genesis, None, 0, 9).unwrap();
+    let (folder, genesis) = (VerifyFolder::new(&world.genesis), str::from_utf8(world.genesis.bytes()).unwrap());
+    let input = folder.put("page.json", json!({"genesis": genesis, "founding": founding, "page": page}).to_string());
+    output_of("/usr/bin/python3", "founded_feed.py", &input);
+    output_of("node", "founded_feed.mjs", &input);
+}
+
+#[test]
 fn the_clients_and_the_example_judge_verdicts_like_the_command() {
     aegis_testkit::needs!("python3-cryptography");
     let (folder, cases) = (VerifyFolder::new(&genesis(4)), cases());
@@ -101,14 +175,8 @@ fn the_clients_and_the_example_judge_verdicts_like_the_command() {
     for (program, script) in
         [("/usr/bin/python3", "verdicts.py"), ("/usr/bin/python3", "verdicts_example.py"), ("node", "verdicts.mjs")]
     {
-        let output = Command::new(program)
-            .args([project(&format!("tests/clients/{script}")), list.clone().into()])
-            .env("PYTHONPATH", format!("{}:{}", project("clients/python").display(), project("examples").display()))
-            .env("PYTHONDONTWRITEBYTECODE", "1")
-            .output()
-            .unwrap();
-        let said = String::from_utf8(output.stdout).unwrap();
-        assert_eq!(said.lines().count(), cases.len(), "{script}: {}", String::from_utf8_lossy(&output.stderr));
+        let (said, err) = output_of(program, script, &list);
+        assert_eq!(said.lines().count(), cases.len(), "{script}: {err}");
         for (case, said) in cases.iter().zip(said.lines()) {
             assert_eq!(said, case.right, "{script}: {}", case.name);
         }
