@@ -54,7 +54,8 @@ def parameters_are_set_by_votes() -> None:
     decide(fast)
     assert next(watch)[1:3] == (0, 2) and aegis.parameter("old")[1:3] == (None, 2)
     assert not decide(slow).carried
-    assert [(it.carried, it.conflict) for it in (aegis.wait(slow, 30), aegis.wait(fast, 30))] == [(False, fast), (True, None)]
+    decisions = aegis.wait(slow, 30), aegis.wait(fast, 30)
+    assert [(it.carried, it.conflict) for it in decisions] == [(False, fast), (True, None)]
     with raises(OtherDecision, f"conflicts with {fast}"):
         aegis.verdict(slow, 0, content={}, space=space)
     with raises(Refused, "at version 2, not at 1"):

@@ -11,7 +11,7 @@ use crate::support::events::TestSubscriber;
 use crate::support::world::{ADMIN, ApiWorld};
 
 /// An operator needs these to see the state, to save a backup, and to let the level rise.
-const AT_EVERY_LEVEL: [&str; 23] = [
+const AT_EVERY_LEVEL: [&str; 24] = [
     "GET /docs",
     "GET /docs/",
     "GET /docs/{file}",

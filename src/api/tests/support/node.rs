@@ -384,6 +384,7 @@ impl Backend for TestNode {
 
     fn settings(&self, member: Option<NodeNumber>) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
         Box::pin(std::future::ready(Ok(NodeSettings {
+            host_names: Vec::new(),
             cluster_id: self.genesis.cluster_id(),
             incarnation: 0,
             restores: 0,
@@ -525,7 +526,7 @@ impl Backend for TestNode {
         Box::pin(async move { Ok((after > 0).then_some(Bytes::from_static(SNAPSHOT))) })
     }
 
-    fn report_backup(&self, _: crate::BackupReport) {}
+    fn report_backup(&self, _: BackupReport) {}
 
     fn liveness(&self) -> Vec<HealthPart> {
         vec![HealthPart { name: "process".to_owned(), ok: true, detail: "it serves".to_owned() }]
