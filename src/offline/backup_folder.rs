@@ -52,7 +52,7 @@ impl BackupOrigin {
         if let Ok(BackupHead { cluster_id, incarnation, stale, index, saved_at, .. }) = BackupHead::read(backup) {
             return Some(Self { cluster_id, incarnation, stale, bytes, index, saved_at: Some(saved_at) });
         }
-        let origin: Self = serde_json::from_str(&aegis_files::text::read(&Self::file_of(backup)).ok()?).ok()?;
+        let origin: Self = serde_json::from_str(&aegis_files::text::read(Self::file_of(backup)).ok()?).ok()?;
         (bytes == origin.bytes).then_some(origin)
     }
 }

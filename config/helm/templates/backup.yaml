@@ -11,7 +11,7 @@ template:
         image: {{ with .Values.backup.image }}{{ quote . }}{{ else }}{{ include "aegis.image" . }}{{ end }}
         {{- include "aegis.container" . | nindent 8 }}
         command: [aegis, snapshot, {{ ternary "follow" "save" $follows }}, --into, /var/lib/aegis]
-        args: {{ toJson (ternary .Values.backup.followArgs .Values.backup.args $follows) }}
+        args: {{ toJson .Values.backup.args }}
         env: {{- include "aegis.clientEnv" . | nindent 10 }}
         resources: {{ toJson .Values.backup.resources }}
         volumeMounts:

@@ -188,6 +188,9 @@ async fn a_decision_is_not_executed_before_its_certificate() {
     assert!(detail.contains("/certificate"), "{detail}");
     assert!(!detail.contains("  "), "{detail}");
     world.certify(1);
+    // Nobody could appeal before the certificate, so the window has begun again.
+    world.take(&proposal, Step::Execute).await.problem(409, "too_early");
+    world.node.advance(4 * 86_400_000);
     world.take(&proposal, Step::Execute).await.ok(200);
 }
 

@@ -18,7 +18,7 @@ use serde_json::json;
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::count::OPTIONS_MAX;
-use crate::documents::{Approval, LedgerChange, NamedRule, ProposalSettings};
+use crate::documents::{Approval, NamedRule, ProposalSettings};
 use crate::refusals::{Reason, Refusal, Unit, parse_time};
 use crate::rules::{ROUNDS_MAX, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S};
 use crate::tables::{Archive, ArchiveError, Table, Transaction, key};
@@ -352,14 +352,6 @@ impl Document {
         default_category(self.kind, self.action.as_deref())
     }
 
-    /// Returns the type and the category that the proposal has unless its author chooses others. Only a change that the
-    /// content describes needs a type of its own. Everything else could be a `decision`.
-    pub(crate) fn plain_form(&self) -> (ProposalType, Category) {
-        let is_free = matches!(self.change(), None | Some(LedgerChange::Standing(_) | LedgerChange::Rollback));
-        let kind = if is_free && !self.is_approval() { ProposalType::Decision } else { self.kind };
-        (kind, default_category(kind, self.action.as_deref()))
-    }
-
     /// Returns the approval rule that a request names. Below level 3, nodes did not check it.
     pub fn rule(&self) -> Option<NamedRule> {
         let settings = ProposalSettings::read(self.settings.as_deref(), Level::LATEST);
@@ -574,7 +566,7 @@ impl Wire<'_> {
 }
 
 /// Returns the category of a proposal. That of an action takes precedence over that of the type.
-fn default_category(kind: ProposalType, action: Option<&str>) -> Category {
+pub(super) fn default_category(kind: ProposalType, action: Option<&str>) -> Category {
     match (action, kind) {
         (Some("terminate" | "escalate"), _) => Category::Critical,
         (_, ProposalType::ConfigurationChange | ProposalType::PolicyUpdate) => Category::Significant,

@@ -27,6 +27,7 @@ use serde_json::value::RawValue;
 
 use crate::authority::ArgumentValue;
 use crate::documents::Document;
+use crate::documents::document::default_category;
 use crate::documents::parameters::{PARAMETERS_FIELD, PARAMETERS_MAX};
 use crate::memory::{Ledger, SIGNING_KEY_PARAMETER};
 use crate::refusals::{MeetingFault, ParameterFault, Reason, Refusal};
@@ -78,6 +79,14 @@ impl CommitteeRecord {
 }
 
 impl Document {
+    /// Returns the type and the category that the proposal has unless its author chooses others. Only a change that the
+    /// content describes needs a type of its own. Everything else could be a `decision`.
+    pub(crate) fn plain_form(&self) -> (ProposalType, Category) {
+        let is_free = matches!(self.change(), None | Some(LedgerChange::Standing(_) | LedgerChange::Rollback));
+        let kind = if is_free && !self.is_approval() { ProposalType::Decision } else { self.kind };
+        (kind, default_category(kind, self.action.as_deref()))
+    }
+
     fn sets_only(&self, parameter: &str) -> bool {
         let members = read::<RawMembers>("content", &self.content);
         members.is_ok_and(|members| members.keys().eq([parameter]))

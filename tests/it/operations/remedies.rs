@@ -518,7 +518,7 @@ async fn vote_with_flagged_voters(cluster: &Cluster, voters: u32) -> String {
     let ballot = cluster.ballot(1, proposal.trim()).await;
     for voter in 1..=voters {
         let reason = format!("Voter {voter} has looked at the old benches, and finds that they are rotten.");
-        let reason = Some(reason).filter(|_| voter > 3);
+        let reason = (voter > 3).then_some(reason);
         let mut claims = ballot.claims(voter, "for");
         claims.justification_sha256 = reason.as_ref().map(Digest::of);
         let mut body = BallotTerms::signed(voter, &claims);

@@ -214,9 +214,9 @@ impl ClusterRestore<'_> {
     fn needs(&self, staged: &StagedNodes) -> Vec<String> {
         let (is_drill, source) = (self.args.dry_run, self.sources.backup.summary.incarnation);
         let of_seats = staged.lost_seats().map(|it| if is_drill { it.in_drill() } else { it.after_restore() });
-        let incarnation = Some(self.plan.result.incarnation).filter(|_| !is_drill);
+        let incarnation = (!is_drill).then_some(self.plan.result.incarnation);
         let of_followers = needs::of_followers(incarnation, self.old_cluster.ended.contains(&source));
-        of_seats.into_iter().chain(Some(of_followers).filter(|_| !self.old_cluster.is_copy)).collect()
+        of_seats.into_iter().chain((!self.old_cluster.is_copy).then_some(of_followers)).collect()
     }
 
     fn conclude_drill(&self, context: &mut Context<'_>, staged: &StagedNodes) -> Result<(), Failure> {

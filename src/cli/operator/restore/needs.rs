@@ -3,8 +3,8 @@
 use aegis_crypto::SeatCount;
 use aegis_offline::decision::LostSeat;
 
-const FOUNDING: &str = "Every program that verifies then needs that file: `--accept-founding founding.json` for commands and\n\
-    mirrors, and `foundings` in the clients.";
+const FOUNDING: &str = "Every program that verifies then needs that file: `--accept-founding founding.json` for commands,\n\
+    and `foundings` in the clients.";
 
 /// A committee of which some seats have lost their keys.
 pub(super) struct LostSeats<'a> {
@@ -65,7 +65,7 @@ pub(super) fn of_followers(incarnation: Option<u64>, ends_old: bool) -> String {
     };
     let backups = if ends_old { "" } else { "\n`aegis snapshot follow` needs the same option, and the new endpoints." };
     format!(
-        "A follower of verdicts stops if it has delivered one that is lost, and a mirror raises an alarm. Undo the effects of\n\
-         the lost decisions, and start them with {option}.{backups}"
+        "A follower of verdicts stops if it has delivered one that is lost. Undo the effects of the lost decisions,\n\
+         and start it with {option}.{backups}"
     )
 }

@@ -20,7 +20,7 @@ use super::{files, rotation};
 use crate::connection::context::Context;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
-use crate::terminal::options::SharedOption as _;
+use crate::terminal::options::parse_days;
 use crate::terminal::runtime::block_on;
 use crate::terminal::stop::StopSignals;
 use chain::{LogChain, LogFolder};
@@ -40,9 +40,9 @@ pub(crate) struct FollowArgs {
     /// The folder for the backups and the log files
     #[arg(long, value_name = "DIR")]
     into: PathBuf,
-    /// How far back a restore can return, like 14d; older files are removed from the folder
-    #[arg(long, seconds(3_600..=u32::MAX.into()), default_value = "14d")]
-    keep: u64,
+    /// How far back a restore can return, in days or like 2w; older files are removed from the folder
+    #[arg(long, value_name = "DAYS", value_parser = parse_days, default_value_t = 14)]
+    keep: u32,
     /// Go on in this folder with the cluster that was restored as this incarnation on other hosts
     #[arg(long, value_name = "INCARNATION")]
     accept_restore: Option<u64>,
@@ -226,7 +226,7 @@ impl<'a> Follower<'a> {
 
     /// The oldest backups go first, so an interruption leaves no backup without its log.
     fn remove_expired(&mut self) -> Result<(), Failure> {
-        let (dir, keep) = (&self.args.into, Duration::from_secs(self.args.keep));
+        let (dir, keep) = (&self.args.into, Duration::from_hours(24 * u64::from(self.args.keep)));
         let files = list(dir, self.cluster)?;
         let (backups, logs) = files.expired(Timestamp::now().saturating_sub(keep).map_err(Failure::failed)?);
         self.chain.backlog.retain(|name| logs.binary_search(name).is_err());

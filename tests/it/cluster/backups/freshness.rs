@@ -72,12 +72,11 @@ async fn a_node_without_a_leader_is_saved_only_on_request() {
     assert!(stderr(&refused).contains("--stale"), "{}", stderr(&refused));
     assert_eq!(names(&folder), before);
 
-    let counted = cluster.metric(2, BACKUP).await;
+    let counted = (cluster.metric(1, BACKUP).await, cluster.metric(2, BACKUP).await);
     assert_eq!(saved(&cluster, &["--timeout", "5", "--stale"]), (3, true));
     assert_eq!(saved(&cluster, &["--timeout", "5", "--endpoint", &cluster.root(1)]), (0, true));
     assert_eq!(snapshots(&folder).len(), 3);
-    assert_eq!(cluster.metric(2, BACKUP).await, counted);
-    assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
+    assert_eq!((cluster.metric(1, BACKUP).await, cluster.metric(2, BACKUP).await), counted);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

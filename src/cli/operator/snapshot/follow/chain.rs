@@ -185,7 +185,7 @@ impl LogFolder {
             chain.bytes = 0;
         }
         let name = backup.path.file_name().map(PathBuf::from);
-        chain.stored_base = Some(backup.origin.index).filter(|_| is_stored).or(chain.stored_base);
+        chain.stored_base = is_stored.then_some(backup.origin.index).or(chain.stored_base);
         (chain.base, chain.is_base_stored) = (Some(backup), is_stored);
         if is_stored && self.transfer.upload.is_some() {
             self.uploads.backup = name;
