@@ -30,6 +30,10 @@ pub enum Fact {
     Read { after: usize, after_reads: usize, proposal: String, ballots: Vec<Ballot> },
     /// All steps of a vote in the club were acknowledged in round 1, so the clients know its outcome.
     Foreseen { proposal: String, is_approved: bool },
+    /// The cluster has acknowledged an appeal.
+    Appealed { proposal: String, agent: String },
+    /// The administrator is about to let the electors vote again.
+    Granting(String),
     /// The cluster has let a client use an approval.
     Used(String),
     /// The positions of the events that a client has followed through many nodes, and of those that one node has in the end.
@@ -118,6 +122,8 @@ impl fmt::Display for Fact {
             Self::Foreseen { proposal, is_approved } => {
                 write!(f, "{proposal} must {}be approved", if *is_approved { "" } else { "not " })
             }
+            Self::Appealed { proposal, agent } => write!(f, "the appeal of {agent} against {proposal} is acknowledged"),
+            Self::Granting(proposal) => write!(f, "granting the appeal against {proposal}"),
             Self::Used(approval) => write!(f, "{approval} is used"),
             Self::Followed { seen, .. } => write!(f, "{} events were followed", seen.len()),
             Self::Lied(lie) => write!(f, "* lies: {lie}"),

@@ -15,6 +15,9 @@ use crate::order::{Declined, NodeOrder};
 use crate::pretender::{LogRecord, Pretender, entry};
 use crate::world::Obstacle;
 
+/// The default appeal window and delay take 96 hours.
+const AFTER_ALL_WAITS_MS: u64 = 100 * 3_600_000;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lie {
     /// Goes back to an older copy of its folder.
@@ -31,10 +34,12 @@ pub enum Lie {
     Equivocation,
     /// As the leader, leaves out one seat's messages about joint keys.
     HiddenKeyMessages,
+    /// While only one other node hears it, has an entry committed whose time is after all appeal windows and delays.
+    EarlyVerdicts,
 }
 
 impl Lie {
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::SetBack,
         Self::TwoHistories,
         Self::HiddenBallots,
@@ -42,6 +47,7 @@ impl Lie {
         Self::FalseTime,
         Self::Equivocation,
         Self::HiddenKeyMessages,
+        Self::EarlyVerdicts,
     ];
 
     pub fn begin(self, cluster: &mut Cluster, liar: u64) -> Repair {
@@ -63,6 +69,7 @@ impl Lie {
             }
             Self::ForgedEntries => once(cluster, |cluster| forge_entries(cluster, liar)),
             Self::FalseTime => pretend(cluster, liar, send_false_time),
+            Self::EarlyVerdicts => end_appeal_windows(cluster, liar),
             Self::Equivocation => pretend(cluster, liar, |cluster, pretender| {
                 let sequence = cluster.invariants.signatures.certified.len() + 1;
                 let proposals = ["approved", "rejected"]
@@ -162,13 +169,34 @@ fn pretend(cluster: &mut Cluster, liar: u64, lie: impl FnOnce(&mut Cluster, &Pre
     Box::new(move |cluster| restart(cluster, liar))
 }
 
-/// The entries are of an earlier term than the one that the liar claims, as if another leader had stamped them.
 fn send_false_time(cluster: &mut Cluster, pretender: &Pretender) {
     let ahead_ms = *cluster.world.random.pick(&[8_000, 30_000, 3_600_000]).unwrap();
+    send_ticks(cluster, pretender, ahead_ms, cluster.running());
+}
+
+/// The others are cut off first, or they would go on without the liar, and refuse its entries.
+fn end_appeal_windows(cluster: &mut Cluster, liar: u64) -> Repair {
+    let mut others = cluster.honest();
+    others.retain(|node| *node != liar);
+    let voters = Vec::from_iter(others.iter().copied().filter(|node| !cluster.invariants.learners.contains(node)));
+    let hearer = cluster.world.random.pick(&voters).copied();
+    let away = others.into_iter().filter(|node| Some(*node) != hearer);
+    let plug_in = obstruct(cluster, away.map(Obstacle::Unplugged).collect());
+    cluster.run_for(Duration::from_secs(3));
+    let repair = pretend(cluster, liar, |cluster, pretender| {
+        send_ticks(cluster, pretender, AFTER_ALL_WAITS_MS, Vec::from_iter(hearer));
+        cluster.run_for(Duration::from_secs(3));
+    });
+    plug_in(cluster);
+    repair
+}
+
+/// The entries are of an earlier term than the one that the liar claims, as if another leader had stamped them.
+fn send_ticks(cluster: &mut Cluster, pretender: &Pretender, ahead_ms: u64, nodes: Vec<u64>) {
     let term = pretender.last.0 + 1;
     let tick = |later| LogRecord::tick(term, cluster.now_ms() + ahead_ms + later);
     let records = [tick(0), tick(3_000), LogRecord::blank(term + 1)];
-    for node in cluster.running() {
+    for node in nodes {
         if !cluster.invariants.liars().contains(&node) {
             pretender.append(cluster, node, term + 1, &records);
         }

@@ -157,6 +157,7 @@ impl Plan {
             0 => Self { rotated: Some(random.between(1, 4)), ..plan },
             1 if suspect == 4 => Self { replaced: Some(random.between(1, 4)), ..plan },
             2 if suspect >= 4 => Self { founds: true, deletes: false, ..plan },
+            3 if suspect < 4 => Self { lies: vec![Lie::EarlyVerdicts], ..plan },
             _ => plan,
         }
     }

@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use aegis_answers::Time;
 use serde_json::{Value, json};
 
 use crate::cluster::{Cluster, OPERATOR, proposal};
-use crate::invariants::Invariant;
+use crate::invariants::{CLOCK_ERROR_MAX_MS, Invariant};
 use crate::world::Exit;
 
 const WRITES_WITHIN: Duration = Duration::from_secs(10);
@@ -53,11 +54,13 @@ pub(crate) fn correct_false_time(cluster: &mut Cluster) {
     let has_liar = !cluster.invariants.liars().is_empty();
     let node = cluster.running()[0];
     if has_liar && cluster.alarm(node, "ledger_time_ahead").is_some() {
+        let (true_ms, status) = (cluster.now_ms(), cluster.status(node).unwrap());
+        let Time(wrong) = serde_json::from_value(status["ledger_time"].clone()).unwrap();
         let report = cluster.cli_json("cluster correct-time --yes");
         let votes = report["started_again"].as_array().unwrap().iter();
         let proposals = votes.map(|it| it["proposal_id"].as_str().unwrap().to_owned());
         cluster.invariants.clients.started_again.extend(proposals);
-        cluster.invariants.has_corrected_time = true;
+        cluster.invariants.corrections.push(true_ms - CLOCK_ERROR_MAX_MS..=wrong.0);
     }
 }
 
@@ -121,6 +124,7 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) -> Result<(), String> {
     let mut last = None;
     let finished = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         cluster.run_for(Duration::from_secs(1));
+        end_second_votes(cluster);
         last = cluster.honest().into_iter().find_map(|node| {
             let status = cluster.status(node).unwrap_or_default();
             let is_done = is_certified(&status) && status["proposals"]["voting"] == 0 && cluster.is_ready(node);
@@ -129,6 +133,17 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) -> Result<(), String> {
         last.is_none().then_some(())
     });
     finished.ok_or_else(|| format!("a node is not ready, or a vote has no certificate: {}", last.unwrap()))
+}
+
+/// A vote after an appeal lasts a day, unless the electors vote. Faults may have kept the clients from that.
+fn end_second_votes(cluster: &mut Cluster) {
+    let node = cluster.honest()[0];
+    for proposal in cluster.invariants.clients.granted.clone() {
+        let shown = cluster.get_stale(node, &format!("/proposals/{proposal}"));
+        if shown.is_some_and(|it| it.body["status"] == "voting") {
+            cluster.try_approve(node, &proposal);
+        }
+    }
 }
 
 /// Returns true if the doctor says that the cluster survives the loss of a node. It gets the time to notice the present faults.

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use aegis_answers::governance::Appeal;
 use aegis_crypto::{Digest, merkle};
-use aegis_ledger::{Founding, Outcome, SpaceId, Verdict, VerdictAnswer};
+use aegis_ledger::{Founding, LedgerTime, Outcome, SpaceId, Verdict, VerdictAnswer};
 use aegis_verify::{ProvenVerdict, VerdictTrust};
 
 use crate::cluster::Cluster;
@@ -39,6 +40,7 @@ pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>, has_ris
         Invariant::OneVerdict.require(proven.is_ok(), || format!("{path}: {proven:?}"));
         let verdict = proven.unwrap().verdict().clone();
         check_answer(cluster, &verdict);
+        check_appeals(cluster, &verdict);
         by_space.entry(verdict.space.clone()).or_default().push(verdict);
     }
     for (space, mut verdicts) in by_space {
@@ -62,9 +64,41 @@ fn check_answer(cluster: &Cluster, verdict: &Verdict) {
             && (is_lost || later.all(|it| it.proposal != named.proposal) || verdict.outcome == Outcome::Expired)
             && (verdict.answer == VerdictAnswer::No || named.outcome == Outcome::Approved)
             && (verdict.outcome == named.outcome || matches!(verdict.outcome, Outcome::Expired | Outcome::Cancelled))
-            && (verdict.final_at >= named.final_after || cluster.invariants.has_corrected_time)
+            && verdict.final_at.0 >= earliest(cluster, named.closed_at) + (named.final_after.0 - named.closed_at.0)
     });
     Invariant::OneVerdict.require(is_right, || format!("{verdict:?} does not follow from {named:?}"));
+}
+
+/// A period that has begun under a wrong time begins again with the correction, which is earlier.
+fn earliest(cluster: &Cluster, begin: LedgerTime) -> u64 {
+    let corrections = cluster.invariants.corrections.iter().filter(|it| it.contains(&begin.0));
+    corrections.map(|it| *it.start()).min().unwrap_or(begin.0)
+}
+
+/// The ledger has all acknowledged appeals. The verdict waits for their review, and for the second vote if there is one.
+fn check_appeals(cluster: &mut Cluster, verdict: &Verdict) {
+    let proposal = verdict.proposal.to_string();
+    let reply = cluster.get(cluster.running()[0], &format!("/proposals/{proposal}/appeals"));
+    let appeal = (reply.status != 404).then(|| serde_json::from_str::<Appeal>(&reply.text).unwrap());
+    // A restore or a second history can lose an appeal.
+    if verdict.incarnation == 0 && cluster.invariants.trusts_raft() {
+        for (_, agent) in cluster.invariants.clients.appeals.iter().filter(|(against, _)| *against == proposal) {
+            let is_kept = appeal.iter().flat_map(|it| &it.appellants).any(|it| it.agent.as_str() == agent);
+            Invariant::OneVerdict.require(is_kept, || format!("{verdict:?} ignores the appeal of {agent}"));
+        }
+    }
+    let Some(appeal) = appeal else { return };
+    let review_ended = appeal.decision.as_ref().map_or(appeal.until.0, |decision| decision.time.0);
+    let mut certified = cluster.invariants.signatures.certified.iter();
+    let named = certified.find(|it| Some(Digest::of(it.to_canonical())) == verdict.closing);
+    let is_right = match &appeal.decision {
+        Some(decision) if decision.revote => named.is_none_or(|it| it.round > 1 && it.final_after == it.closed_at),
+        Some(_) => verdict.answer == VerdictAnswer::Yes,
+        None => verdict.answer == VerdictAnswer::Yes && Some(appeal.appellants_total) < verdict.supporters,
+    };
+    Invariant::OneVerdict.require(is_right && verdict.final_at.0 >= earliest(cluster, review_ended), || {
+        format!("{verdict:?} does not follow from {appeal:?} and {named:?}")
+    });
 }
 
 /// The numbers have no gap. In the last incarnation, no two honest seats have signed other verdicts, and none has signed too early.
@@ -86,8 +120,9 @@ fn check_history(cluster: &Cluster, space: &Option<SpaceId>, verdicts: &[Verdict
                 others.entry(head.root).or_default().push(*node);
                 continue;
             }
-            let early_ms = verdicts[size - 1].final_at.0.saturating_sub(head.signed_ms);
-            let is_in_time = early_ms <= CLOCK_TOLERANCE_MS || cluster.invariants.has_corrected_time;
+            // A verdict from a wrong time is signed once that is corrected.
+            let early_ms = earliest(cluster, verdicts[size - 1].final_at).saturating_sub(head.signed_ms);
+            let is_in_time = early_ms <= CLOCK_TOLERANCE_MS;
             Invariant::OneVerdict
                 .require(is_in_time, || format!("node {node} has signed verdict {size} {early_ms} ms too early"));
         }

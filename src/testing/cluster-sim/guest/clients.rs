@@ -1,4 +1,4 @@
-//! Agents that propose, vote and read with the Rust client, and report what the cluster has answered.
+//! Agents that propose, vote, appeal and read with the Rust client, and report what the cluster has answered.
 
 use std::cell::{Cell, RefCell};
 use std::time::Duration;
@@ -8,14 +8,14 @@ use aegis_client::encryption::{CommitteeSource, to_sign};
 use aegis_client::follow::EventFollower;
 use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, ClientError, Signer, VoterInput};
 use aegis_crypto::{Digest, SecretKey};
-use aegis_ledger::acts::Delegate;
+use aegis_ledger::acts::{Appeal, DecideAppeal, Delegate};
 use aegis_ledger::{AgentId, Choice, DelegationScope, EventPosition, Principal};
 use aegis_sim::random::Random;
 use aegis_simulation::fact::{Ballot, Fact};
 use aegis_simulation::order::{AGENTS, CLUB_KEYS, CLUB_MEMBERS, CLUB_TITLE, Load};
 use aegis_testkit::{id, secret};
 use anyhow::{Result, anyhow};
-use futures::future::{join_all, join4};
+use futures::future::{join_all, join5};
 use serde_json::{Value, json};
 use tokio::runtime::Builder;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
@@ -42,7 +42,13 @@ pub(crate) fn run(load: &Load) -> Result<()> {
         reads: Cell::new(0),
     };
     let authors = join_all((1..=AUTHORS).map(|author| clients.propose_often(author)));
-    runtime.block_on(join4(authors, clients.leave_club(), clients.use_approvals(), clients.follow_events()));
+    runtime.block_on(join5(
+        authors,
+        clients.appeal_often(),
+        clients.leave_club(),
+        clients.use_approvals(),
+        clients.follow_events(),
+    ));
     Ok(())
 }
 
@@ -106,6 +112,66 @@ impl Clients<'_> {
             document["metadata"] = json!({"aegis": {"results": "secret"}});
         }
         self.submit(&(id(author), secret(author)), title, &document).await
+    }
+
+    async fn appeal_often(&self) {
+        let ends_at = Instant::now() + self.load.duration;
+        for number in (1..).take_while(|_| Instant::now() < ends_at) {
+            report_failure(self.appeal(number).await);
+            sleep_until(
+                ends_at.min(Instant::now() + Duration::from_millis(self.draw(0, 4_000 + self.load.idle_ms_max))),
+            )
+            .await;
+        }
+    }
+
+    /// One elector appeals against an approved decision. In turn, the administrator grants the appeal, dismisses it, and
+    /// lets its review run out.
+    async fn appeal(&self, number: u32) -> Result<(), ClientError> {
+        let (client, agent, key) = (self.through_any_node(), id(AGENTS), secret(AGENTS));
+        let document = json!({
+            "title": format!("Dispute {number}"), "description": "", "type": "decision", "content": {}, "open": true,
+            "voting_period_s": 10,
+        });
+        let proposal =
+            client.submit_signed(&document.to_string(), Signer { id: &agent, key: &key }).await?.proposal_id.0;
+        self.all_vote(&proposal.to_string(), Choice::For).await;
+        let rules = client.signing_rules().await?;
+        let signer = rules.signer(Principal::Agent(agent.clone()), &key);
+        for attempts_left in (0..4).rev() {
+            self.pause(1_500).await;
+            let appeal = Appeal { proposal, grounds: "It was rushed".to_owned() };
+            match self.through_any_node().act(appeal.into(), Some(&signer)).await {
+                Ok(_) => break,
+                Err(error) if attempts_left == 0 => return Err(error),
+                Err(_) => {}
+            }
+        }
+        report(Fact::Appealed { proposal: proposal.to_string(), agent: agent.to_string() });
+        let revote = match number % 3 {
+            1 => true,
+            2 => false,
+            _ => return Ok(()),
+        };
+        if revote {
+            report(Fact::Granting(proposal.to_string()));
+        }
+        let read_key = || SecretKey::from_pem(&fs::read_to_string("c/operator/administrator.pem").unwrap()).unwrap();
+        let key = rules.has_committee.then(read_key);
+        let signer = key.as_ref().map(|key| rules.signer(Principal::Administrator, key));
+        let decision = DecideAppeal { proposal, revote, reason: "Heard".to_owned() };
+        self.administrator.act(decision.into(), signer.as_ref()).await?;
+        if revote {
+            let choice = if self.draw(1, 4) == 1 { Choice::For } else { Choice::Against };
+            self.all_vote(&proposal.to_string(), choice).await;
+        }
+        Ok(())
+    }
+
+    async fn all_vote(&self, proposal: &str, choice: Choice) {
+        let vote =
+            |voter| async move { report_failure(self.cast(proposal, &(id(voter), secret(voter)), choice).await) };
+        join_all((1..=AGENTS).map(vote)).await;
     }
 
     /// Changes the node every few seconds, and at last reads all events again.

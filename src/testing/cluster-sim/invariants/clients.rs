@@ -23,6 +23,10 @@ pub struct ClientHistory {
     pub exposed: Vec<Ballot>,
     pub reads: Vec<Vec<Ballot>>,
     pub used: BTreeSet<String>,
+    /// The acknowledged appeals, by proposal and agent.
+    pub appeals: BTreeSet<(String, String)>,
+    /// The proposals that may have a second vote.
+    pub granted: BTreeSet<String>,
     /// For votes in the club: whether they must be approved.
     pub foreseen: BTreeMap<String, bool>,
     /// The proposals whose rounds `aegis cluster correct-time` has said to repeat.
@@ -41,6 +45,8 @@ impl ClientHistory {
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
             Fact::NotProposed(title) if trusts_raft => drop(self.not_proposed.insert(title.clone())),
             Fact::NotCast(ballot) if trusts_raft => self.not_cast.push(ballot.clone()),
+            Fact::Appealed { proposal, agent } => drop(self.appeals.insert((proposal.clone(), agent.clone()))),
+            Fact::Granting(proposal) => drop(self.granted.insert(proposal.clone())),
             Fact::Exposed(ballot) => self.exposed.push(ballot.clone()),
             Fact::Foreseen { proposal, is_approved } if trusts_raft => {
                 self.foreseen.insert(proposal.clone(), *is_approved);

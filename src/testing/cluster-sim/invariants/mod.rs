@@ -11,6 +11,7 @@ mod verdicts;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::ops::RangeInclusive;
 
 pub use self::clients::ClientHistory;
 use self::log::LogHistory;
@@ -106,8 +107,8 @@ pub struct Invariants {
     pub clients: ClientHistory,
     pub signatures: Signatures,
     pub(crate) heads: SignedHeads,
-    /// True once the operator has set ledger time back.
-    pub(crate) has_corrected_time: bool,
+    /// For each time that the operator has set ledger time back: the true time, and the wrong one.
+    pub(crate) corrections: Vec<RangeInclusive<u64>>,
 }
 
 impl Invariants {

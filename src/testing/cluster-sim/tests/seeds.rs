@@ -1,5 +1,6 @@
 //! Runs that a seed alone chooses. `make soak` runs many more.
 
+use std::collections::BTreeSet;
 use std::process::Command;
 
 use aegis_simulation::faults::Fault;
@@ -116,6 +117,30 @@ fn members_leave_before_and_after_the_ballots_of_their_delegates() {
         for line in ["must be approved", "must not be approved"] {
             assert!(trace.contains(line), "there is no line with `{line}`");
         }
+    }
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn appeals_are_granted_dismissed_and_left_undecided() {
+    for has_committee in [true, false] {
+        let mut run = Run::new(Plan { has_committee, witnesses: has_committee.into(), ..calm_plan(1) });
+        run.play(seconds(15));
+        let appealed = run.cluster.invariants.clients.appeals.clone();
+        let revote = |(proposal, _): &(String, String)| {
+            run.cluster.get(1, &format!("/proposals/{proposal}/appeals")).is(200)["decision"]["revote"].as_bool()
+        };
+        assert_eq!(BTreeSet::from_iter(appealed.iter().map(revote)), [None, Some(false), Some(true)].into());
+    }
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn a_liar_ends_appeal_windows_early_until_the_time_is_corrected() {
+    for unscripted in [None, Some(20)] {
+        let plan = Plan { lies: vec![Lie::EarlyVerdicts], unscripted, pause_ms_max: 3_000, ..calm_plan(1) };
+        // In some runs, the false entry is not committed.
+        assert!((1..5).any(|seed| trace(Plan { seed, ..plan.clone() }, 15).contains("cluster correct-time")));
     }
 }
 
