@@ -112,7 +112,7 @@ impl BackupProgress {
         let followed_s = seconds_since(self.record.borrow().followed_since?);
         let lag_s = self.status()?.lag_s.filter(|lag_s| followed_s.min(*lag_s) > LAG_S_MAX)?;
         let problem = format!("the loss of all machines would cost the writes of the last {lag_s} s");
-        let remedy = "start `aegis snapshot follow`, or read its messages. To do without it, save a backup instead";
+        let remedy = "start the follower of the backups, or read its messages. To do without it, save a backup instead";
         Some(Alarm::new("backup_behind", problem).with_remedy(remedy))
     }
 

@@ -16,6 +16,7 @@ read_as_member() { curl -sS --max-time 30 -H "Authorization: Bearer $token" "$AE
 has() { local answer; answer=$(cat); jq -e "$1" <<<"$answer" >/dev/null || fail "$answer"; }
 
 # The receiver refuses its first verdict once.
+# shellcheck disable=SC2016 # The text is JavaScript.
 node -e '
   let hasRefused = false;
   const server = require("node:http").createServer(async (request, response) => {
