@@ -117,7 +117,10 @@ fn own_reading(
         },
         alarms,
         config: Arc::clone(config),
-        api_certificate: Arc::clone(&setup.api_certificate),
+        host_names: {
+            let certificate = Arc::clone(&setup.api_certificate);
+            Arc::new(move || certificate.host_names().unwrap_or_default())
+        },
         store: replica.store.clone(),
         raft: Arc::clone(&replica.raft),
         contacts: Arc::clone(&cluster.reports.contacts),

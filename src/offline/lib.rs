@@ -13,6 +13,7 @@ mod members;
 mod packing;
 mod random;
 mod restore;
+mod restore_result;
 mod snapshot_status;
 mod start_check;
 mod stopped;
@@ -31,9 +32,10 @@ pub use lists::{deleted_drafts, erased_texts};
 pub use log_end::LogEnd;
 pub use members::SavedMember;
 pub use restore::{
-    ComparedData, Moment, MomentReplay, NewerSource, RestoreInput, RestorePlan, RestoreResult, RestoredFiles,
-    UnbelievedSource, UndoneWrites, decision,
+    Moment, MomentReplay, NewerSource, RestoreInput, RestorePlan, RestoredFiles, UnbelievedSource, UndoneWrites,
+    decision,
 };
+pub use restore_result::{ComparedData, RestoreResult};
 pub use snapshot_status::{
     DataPosition, SnapshotStatusError, SnapshotSummary, position_of, snapshot_summary, starts_like_backup,
 };

@@ -191,6 +191,7 @@ async fn a_decision_is_not_executed_before_its_certificate() {
     // Nobody could appeal before the certificate, so the window has begun again.
     world.take(&proposal, Step::Execute).await.problem(409, "too_early");
     world.node.advance(4 * 86_400_000);
+    world.node.apply(Entry { principal: Principal::System, request: None, command: Command::Tick });
     world.take(&proposal, Step::Execute).await.ok(200);
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod agent;
 pub(crate) mod autopilot;
 mod backup_paths;
+mod backup_report;
 pub(crate) mod cluster;
 pub(crate) mod committee;
 pub(crate) mod config_check;

@@ -24,7 +24,6 @@ use tokio::task::{JoinError, spawn_blocking};
 
 use super::contacts::Contacts;
 use super::{metrics, targets};
-use crate::api_certificate::ApiCertificate;
 
 /// The method by which a node asks another for its [`NodeReading`]. The answer is JSON, to which later versions can add
 /// members.
@@ -60,7 +59,8 @@ pub(crate) struct OwnReading {
     pub(crate) alarms: watch::Receiver<Vec<Alarm>>,
     pub(crate) metrics: Exporter,
     pub(crate) config: Arc<Config>,
-    pub(crate) api_certificate: Arc<ApiCertificate>,
+    /// Returns the names in the current certificate of the API.
+    pub(crate) host_names: Arc<dyn Fn() -> Vec<String> + Send + Sync>,
     pub(crate) store: Store,
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) contacts: Arc<Contacts>,
@@ -102,7 +102,7 @@ impl OwnReading {
             admin_token_check: self.config.admin_token_check(),
             authorities: in_use.authorities,
             certificate: in_use.own,
-            host_names: self.api_certificate.host_names().unwrap_or_default(),
+            host_names: (self.host_names)(),
         })
     }
 

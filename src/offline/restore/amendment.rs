@@ -18,8 +18,8 @@ use anyhow::{Context as _, Result};
 use jiff::Timestamp;
 
 use super::ended::{EndedRight, LaterChanges, RepeatedRow, order_of, typed, without_group};
-use super::result::RestoreResult;
 use super::{destruction, proposals};
+use crate::restore_result::RestoreResult;
 
 /// The changes that a restoration makes to the snapshot.
 pub(super) struct Amendment<'a> {

@@ -9,9 +9,9 @@ use super::drafts::{self, SavedDrafts};
 use super::ended::{LaterChanges, NewerData, cancellations};
 use super::input::{RestoreInput, UnbelievedSource};
 use super::losses::Losses;
-use super::result::{ComparedData, RestoreResult};
 use super::{destruction, erased, proposals};
 use crate::lists::erased_texts;
+use crate::restore_result::{ComparedData, RestoreResult};
 
 /// No honest cluster reaches this number of a proposal or a token.
 const NUMBER_MAX: u64 = 1 << 40;

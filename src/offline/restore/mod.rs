@@ -15,7 +15,6 @@ mod losses;
 mod moment;
 mod plan;
 mod proposals;
-mod result;
 
 use std::fs::{self, File};
 use std::path::Path;
@@ -33,6 +32,7 @@ use anyhow::{Context as _, Result, ensure};
 use super::counted::{ByteProgress, CountedBytes};
 use super::members::SavedMember;
 use super::{members, random};
+use crate::restore_result::RestoreResult;
 use amendment::Amendment;
 use drafts::SavedDrafts;
 pub use ended::UndoneWrites;
@@ -41,7 +41,6 @@ use later::LaterHistory;
 pub use moment::{Moment, MomentReplay};
 pub use plan::RestorePlan;
 use plan::{NewIncarnation, PlannedChanges};
-pub use result::{ComparedData, RestoreResult};
 
 /// The log indexes of more incarnations would not be exact in JSON.
 const RESTORES_MAX: u64 = 9_000;

@@ -16,7 +16,7 @@ use aegis_storage::Applied;
 use anyhow::{Context as _, Result, ensure};
 use serde::{Deserialize, Serialize};
 
-use super::result::RestoreResult;
+use crate::restore_result::RestoreResult;
 
 const MAGIC: &[u8] = b"AEGISPLAN ";
 const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "\n");

@@ -7,13 +7,10 @@ use std::time::Duration;
 
 use aegis_answers::cluster::BackupReport;
 use aegis_client::download::Download;
-use aegis_client::readings::PATIENCE;
-use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_offline::{BackupOrigin, FullBackup};
 use clap::Args;
-use futures::future::join_all;
 use jiff::Timestamp;
 use serde::Serialize;
 
@@ -23,6 +20,7 @@ use super::rotation;
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
 use crate::connection::context::Context;
+use crate::operator::backup_report::report_to_all;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::unless_stopped;
@@ -206,12 +204,6 @@ async fn report(context: &mut Context<'_>, origin: &BackupOrigin) -> Result<(), 
         context.console.warn(format_args!("the backup is saved, but the nodes' metrics do not show it: {error}"));
     }
     Ok(())
-}
-
-/// Fails only if no node takes the report.
-pub(in crate::operator) async fn report_to_all(client: &Client, report: BackupReport) -> Result<(), ClientError> {
-    let sent = client.endpoints().map(|it| async move { client.only(it, PATIENCE)?.send_backup_report(report).await });
-    join_all(sent).await.into_iter().map(|sent| sent.map(drop)).reduce(Result::or).unwrap_or(Ok(()))
 }
 
 /// Uploads the files of a backup, if the user has asked for it. Returns their names.

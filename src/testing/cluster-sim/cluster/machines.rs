@@ -28,7 +28,7 @@ impl Cluster {
         self.invariants.note_start(id);
         let lying = self
             .unscripted
-            .filter(|(liar, _)| *liar == id)
+            .filter(|(liar, _)| *liar == id && program == "node")
             .map(|(_, permille)| serde_json::to_string(&Lying { seed: self.world.random.next(), permille }).unwrap());
         let config = format!("c/node-{id}/node.toml");
         let words = Vec::from_iter([program, &config].into_iter().chain(lying.as_deref()));
