@@ -141,27 +141,23 @@ pub(crate) fn is_no_space(error: &rocksdb::Error) -> bool {
 #[derive(Clone)]
 pub(crate) struct Fatal {
     mark: PathBuf,
-    ballast: PathBuf,
     hook: FatalHook,
     /// Set by the first failure. Further failures may follow from it before the process has ended, and are ignored.
     is_raised: Arc<AtomicBool>,
 }
 
 impl Fatal {
-    pub(crate) fn new(mark: PathBuf, ballast: PathBuf, hook: FatalHook) -> Self {
-        Self { mark, ballast, hook, is_raised: Arc::default() }
+    pub(crate) fn new(mark: PathBuf, hook: FatalHook) -> Self {
+        Self { mark, hook, is_raised: Arc::default() }
     }
 
-    /// Handles a failure: marks the folder as failed or deletes the ballast file, and then calls the hook.
+    /// Handles a failure: marks the folder if it is harmed, and then calls the hook.
     pub(crate) fn raise(&self, error: &FatalError) {
         if self.is_raised.swap(true, Ordering::AcqRel) {
             return;
         }
         if error.marks_folder() {
             self.leave_mark(error);
-        }
-        if matches!(error, FatalError::NoSpace { .. }) {
-            self.delete_ballast();
         }
         (self.hook)(error);
     }
@@ -172,17 +168,6 @@ impl Fatal {
                 path = %self.mark.display(),
                 error = %cause,
                 "cannot mark the data folder as failed, so the next start will not check all of its data"
-            );
-        }
-    }
-
-    /// Deletes the ballast file, so the node can start again on a disk that is still full.
-    fn delete_ballast(&self) {
-        if let Err(cause) = crate::files::remove_if_present(&self.ballast) {
-            tracing::error!(
-                path = %self.ballast.display(),
-                error = %cause,
-                "cannot delete the ballast file"
             );
         }
     }
@@ -220,37 +205,35 @@ mod tests {
 
     use super::*;
 
-    fn raise(error: FatalError) -> (Option<String>, bool) {
+    fn raise(error: FatalError) -> Option<String> {
         let dir = tempfile::tempdir().unwrap();
         let mark = dir.path().join("failed");
-        let ballast = dir.path().join("ballast");
-        std::fs::write(&ballast, "ballast").unwrap();
         let seen = Arc::new(Mutex::new(Vec::new()));
         let hook: FatalHook = {
             let seen = Arc::clone(&seen);
             Arc::new(move |error| seen.lock().unwrap().push(error.clone()))
         };
-        Fatal::new(mark.clone(), ballast.clone(), hook).raise(&error);
+        Fatal::new(mark.clone(), hook).raise(&error);
         assert_eq!(*seen.lock().unwrap(), [error]);
-        (read_mark(&mark).unwrap(), ballast.exists())
+        read_mark(&mark).unwrap()
     }
 
     #[test]
     fn only_failures_that_harm_the_folder_mark_it() {
         let reason = || "planted".to_owned();
         let sync = FatalError::Sync { reason: reason() };
-        assert_eq!(raise(sync.clone()), (Some(sync.to_string()), true));
+        assert_eq!(raise(sync.clone()), Some(sync.to_string()));
         let device = FatalError::from_io("file", &io::Error::from_raw_os_error(libc::EIO));
-        assert_eq!(raise(device.clone()), (Some(device.to_string()), true));
+        assert_eq!(raise(device.clone()), Some(device.to_string()));
         let damaged = FatalError::Damaged { reason: reason() };
-        assert_eq!(raise(damaged.clone()), (Some(damaged.to_string()), true));
+        assert_eq!(raise(damaged.clone()), Some(damaged.to_string()));
 
         let full = FatalError::from_io("file", &io::Error::from_raw_os_error(libc::ENOSPC));
         assert!(matches!(full, FatalError::NoSpace { .. }));
-        assert_eq!(raise(full), (None, false));
+        assert_eq!(raise(full), None);
         let limit = FatalError::from_io("file", &io::Error::from_raw_os_error(libc::EMFILE));
         assert!(matches!(limit, FatalError::Write { .. }));
-        assert_eq!(raise(limit), (None, true));
-        assert_eq!(raise(FatalError::WriterDied { reason: reason() }), (None, true));
+        assert_eq!(raise(limit), None);
+        assert_eq!(raise(FatalError::WriterDied { reason: reason() }), None);
     }
 }

@@ -8,7 +8,7 @@
 //!                    g of the tables `ledger@g`, `ballots@g`, `events@g`, `audit@g`
 //! <dir>/snapshots/   snapshot files, and at most one that is being received
 //! <dir>/synced       the number of the last batch known to be on disk
-//! <dir>/ballast      a file that is deleted when the disk is full
+//! <dir>/ballast      a file that a start deletes when the disk is full
 //! <dir>/lock         held by the process that has the folder open
 //! <dir>/incomplete   exists while the folder is being created or restored
 //! <dir>/failed       exists after the disk has failed; the folder never opens again

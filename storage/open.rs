@@ -280,7 +280,8 @@ impl CheckedFolder {
         }
         let space = SpaceMonitor::new(dir, options.free_floor_bytes).map_err(OpenError::io(dir))?;
         let ballast = Ballast::new(&layout.ballast(), options.ballast_bytes);
-        if space.space().map_err(OpenError::io(dir))?.below_floor {
+        let free = space.space().map_err(OpenError::io(dir))?;
+        if free.below_floor || free.free_bytes < options.memtable_bytes as u64 {
             ballast.release().map_err(OpenError::io(&layout.ballast()))?;
         }
         if let Some((path, offset)) = &survey.damage {

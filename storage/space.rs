@@ -1,10 +1,11 @@
-//! Free disk space. Below a configured minimum, the node should refuse writes. A ballast file is deleted if the disk is
-//! full nevertheless.
+//! Free disk space. Below a configured minimum, the node should refuse writes. A start deletes a ballast file if the
+//! disk is full nevertheless.
 //!
 //! After a write has failed for lack of space, RocksDB accepts no more writes, and the `rocksdb` crate has no way to
 //! resume it. So callers check [`SpaceMonitor::is_low`] before they accept new work. This keeps the disk from filling
-//! up, while reads and administration still work. If the disk is full nevertheless, the ballast file is deleted and the
-//! process ends. The next start needs the freed space to replay the log.
+//! up, while reads and administration still work. If the disk is full nevertheless, the process ends. The next start
+//! deletes the ballast file, and uses its space to replay the log. The failed process must free nothing: RocksDB would begin
+//! to flush its column families one by one, and an exit in between leaves a folder that it refuses to open.
 
 use std::fs::File;
 use std::io;

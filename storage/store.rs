@@ -80,7 +80,7 @@ impl Store {
         let io = |source| OpenError::Io { path: dir.clone(), source };
         let space = Arc::new(space);
         let snapshots = SnapshotDir::open(&layout.snapshots(), options, Arc::clone(&space));
-        let fatal = Fatal::new(layout.failed(), layout.ballast(), Arc::clone(&options.on_fatal));
+        let fatal = Fatal::new(layout.failed(), Arc::clone(&options.on_fatal));
         database.fatal.get_or_init(|| fatal.clone());
         let queue = Arc::new(WriterQueue::new(log, vote, committed, batch));
         let writer = WriterThread::spawn(WriterParts {

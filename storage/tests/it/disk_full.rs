@@ -105,13 +105,15 @@ fn a_full_disk_stops_the_store_without_losing_writes() {
     let fatal = folder.fatal.lock().unwrap().clone();
     assert!(matches!(fatal[..], [FatalError::NoSpace { .. }]), "{fatal:?}");
     assert!(!folder.path().join("failed").exists());
-    assert!(!ballast.exists(), "the ballast file was not deleted");
+    assert!(ballast.exists(), "the failed store has freed space, which lets RocksDB write again");
 
-    // Only the space of the deleted ballast file is free.
+    // RocksDB has given back its reserves. The start must do with the space of the ballast file alone.
+    fs::remove_file(filler).unwrap();
+    let filler = disk.fill(0);
     let store = folder.open();
     assert!(read_all(&store).len() as u64 >= acknowledged);
     drop(store);
-    assert!(!ballast.exists(), "the ballast file was created although too little space is free");
+    assert!(!ballast.exists(), "the ballast file is kept although too little space is free");
 
     fs::remove_file(filler).unwrap();
     let store = folder.open();
