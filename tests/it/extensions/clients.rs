@@ -1,6 +1,7 @@
 //! Tests the clients in `clients`: agents use them on `aegis dev`, and both languages behave the
 //! same.
 
+use std::path::Path;
 use std::process::Command;
 
 use crate::extensions::examples::Dev;
@@ -8,7 +9,7 @@ use crate::support::cluster::Cluster;
 use crate::support::files::project;
 
 /// The expected output of the agents, in either language.
-const TOLD: &str = "\
+pub const TOLD: &str = "\
 a vote by another's key: Refused bad_signature
 a node that lies: Mismatch
 decided: Drinks approved tea
@@ -28,19 +29,26 @@ votes for: demo-1
 
 #[test]
 fn agents_in_two_languages_decide_once_despite_lost_answers() {
+    for (program, told) in run_agents(&project("")) {
+        assert_eq!(told, TOLD, "{program}");
+    }
+}
+
+/// Runs the test programs of a working copy with its clients, and returns what each has printed.
+pub fn run_agents(copy: &Path) -> [(&'static str, String); 2] {
     // Only the system's own Python finds the packages of the distribution.
-    for (interpreter, program) in [("/usr/bin/python3", "agents.py"), ("node", "agents.mjs")] {
+    [("/usr/bin/python3", "agents.py"), ("node", "agents.mjs")].map(|(interpreter, program)| {
         let dev = Dev::start();
         let output = Command::new(interpreter)
-            .arg(project("tests/clients").join(program))
+            .arg(copy.join("tests/clients").join(program))
             .args([dev.text("endpoint"), dev.text("dir")])
             .env("PYTHONDONTWRITEBYTECODE", "1")
             .output()
             .unwrap();
         let [told, complaints] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
         assert!(output.status.success(), "{program}: {told}{complaints}");
-        assert_eq!(told, TOLD, "{program}");
-    }
+        (program, told)
+    })
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

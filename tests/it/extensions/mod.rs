@@ -6,7 +6,7 @@ mod approval_rules;
 pub mod approvals;
 mod bench;
 mod board_elections;
-mod clients;
+pub mod clients;
 mod coauthors;
 pub mod consent;
 mod draft_nodes;

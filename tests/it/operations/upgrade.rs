@@ -10,10 +10,13 @@ use aegis_ledger::Level;
 use serde_json::{Value, json};
 
 use crate::extensions::approvals::{Gate, script};
+use crate::extensions::clients::{TOLD, run_agents};
 use crate::support::cluster::{Cluster, bin, eventually};
 use crate::support::doctor::finding;
+use crate::support::files::project;
 use crate::support::four::Four;
 use crate::support::load::{OnFailure, VoteLoad, assert_nothing_lost};
+use crate::support::released::NEWEST;
 
 /// Returns the binary of an older version, if there is one.
 pub fn older_binary() -> Option<PathBuf> {
@@ -278,4 +281,20 @@ async fn older_commands_take_part_in_a_secret_vote_at_the_newest_level() {
     run(&["proposals", "bundle", proposal, "--out", "bundle"]);
     let verified = run(&[&["verify", "--bundle", "bundle"][..], &genesis].concat());
     assert!(verified.contains("3 for, 2 against"), "{verified}");
+}
+
+#[test]
+#[ignore = "it needs the history of the repository; `make upgrade-test` runs it"]
+fn the_clients_of_the_newest_release_vote_wait_and_verify() {
+    let copy = tempfile::tempdir().unwrap();
+    // The two `sed` commands follow the changelog's step about ties.
+    let script = r#"git archive "$0" clients tests/clients | tar -x -C "$1" && cd "$1/tests/clients" &&
+        sed -i 's/"options": /"metadata": {"aegis": {"tie": "by_id"}}, &/' agents.py &&
+        sed -i "s/options: /metadata: { aegis: { tie: 'by_id' } }, &/" agents.mjs"#;
+    let mut extract = Command::new("bash");
+    extract.args(["-o", "pipefail", "-c", script, NEWEST]).arg(copy.path()).current_dir(project(""));
+    assert!(extract.status().unwrap().success());
+    for (program, told) in run_agents(copy.path()) {
+        assert_eq!(told, TOLD, "{program}");
+    }
 }
