@@ -6,16 +6,18 @@
 //! The command contains the wrong ledger time, so it has an effect only once, and only while that time is in force.
 //!
 //! Closed votes stay closed, used approvals stay used, and verdicts stay. Everything that began under the wrong time and has
-//! not ended begins again: rounds of voting, and the periods for appeals, reviews and objections.
+//! not ended begins again: rounds of voting, and the periods for appeals, reviews and objections. Seats sign nothing
+//! for a decision whose waits the wrong time has ended, until these waits have passed once more.
 
 use crate::authority::{Caller, Operation, OperationSpec, PermissionSubject, input};
 use crate::memory::Ledger;
 use crate::refusals::{Reason, Receipt, Refusal};
 use crate::tables::{
-    AfterRestore, AgentRecord, AgentSummary, AppealRecord, ArchiveError, CommandResult, ProposalRecord, Record,
-    Transaction,
+    AfterRestore, AgentRecord, AgentSummary, AppealRecord, Archive, ArchiveError, CommandResult, ProposalRecord,
+    Record, Transaction,
 };
 use crate::types::{AuthorizedGroup, LedgerTime, Level, Outcome, ProposalNo, Status};
+use crate::verdicts::heads::UnsignedHead;
 
 input! {
     /// Set the cluster's time back to real time, after the clocks of all nodes were ahead
@@ -55,6 +57,7 @@ impl Operation for CorrectTime {
         ledger.correct_objections(tx)?;
         ledger.correct_unacknowledged(tx)?;
         ledger.correct_reports(tx)?;
+        UnsignedHead::correct_all(tx)?;
         ledger.conduct.correct_time(wrong_time, tx.time);
         Ok(Receipt::Done)
     }
@@ -145,6 +148,20 @@ impl Ledger {
 }
 
 impl ProposalRecord {
+    /// Returns the end of an approval's appeal window, review and delay, if they begin at a correction of the time.
+    pub(crate) fn waits_end_after(&self, archive: &dyn Archive, now: LedgerTime) -> Result<LedgerTime, ArchiveError> {
+        let is_approved = self.closed.as_ref().is_some_and(|it| it.outcome == Outcome::Approved);
+        let Some(policy) = self.frozen.as_ref().filter(|_| is_approved).map(|it| &it.policy) else {
+            return Ok(now);
+        };
+        let mut end = now.plus_s(policy.implementation_delay_s);
+        if !self.is_second {
+            let review_s = AppealRecord::read(archive, self.no)?.map_or(0, |_| policy.review_period_s);
+            end = end.plus_s(policy.appeal_window_s).plus_s(review_s);
+        }
+        Ok(end)
+    }
+
     /// Returns the length of the period for which a decided proposal waits, in seconds.
     fn period_s(&self) -> u64 {
         let Some(frozen) = &self.frozen else { return 0 };

@@ -239,19 +239,31 @@ fn a_verdict_needs_a_quorum_of_the_present_seats_and_many_share_it() {
 }
 
 #[test]
-fn seats_wait_for_their_own_clocks_until_an_administrator_corrects_the_time() {
-    let mut world = group(Level::LATEST, 3);
-    let (_, true_time) = (decided(&mut world, "fff"), world.now);
-    after_days(&mut world, 5);
+fn a_correction_of_the_time_lets_no_seat_sign_before_the_waits_have_passed() {
     let wait = |world: &World| {
-        query::head_tasks(&world.tables, &world.genesis, &secret(VALIDATOR).public()).unwrap()[0].not_before
+        query::head_tasks(&world.tables, &world.genesis, &secret(VALIDATOR).public()).unwrap()[0].not_before.0
     };
-    assert!(wait(&world).0 > true_time + 4 * DAY_S * 1_000);
-    world.now = true_time;
-    world.tick_at(true_time);
-    assert!(wait(&world).0 > true_time);
-    world.act(Principal::Administrator, acts::CorrectTime { ledger_time: world.ledger.core().time }.into()).unwrap();
-    assert!(wait(&world).0 <= true_time);
+    let correct = |world: &mut World, true_time| {
+        world.now = true_time;
+        let correction = acts::CorrectTime { ledger_time: world.ledger.core().time };
+        world.act(Principal::Administrator, correction.into()).unwrap();
+        wait(world).saturating_sub(true_time) / 1_000
+    };
+    // The default policy has three days for appeals, and one of delay. A rejection has neither.
+    for (votes, wait_s) in [(&["aaa"][..], 0), (&["fff"], 4 * DAY_S), (&["aaa", "fff"], 4 * DAY_S)] {
+        let mut world = group(Level::LATEST, 3);
+        let true_time = world.now;
+        after_days(&mut world, 100);
+        for sides in votes {
+            decided(&mut world, sides);
+            after_days(&mut world, 5);
+        }
+        assert!(wait(&world) >= true_time + 100 * DAY_S * 1_000);
+        assert_eq!(correct(&mut world, true_time), wait_s, "{votes:?}");
+
+        decided(&mut world, "aaa");
+        assert_eq!(correct(&mut world, true_time), wait_s, "{votes:?}");
+    }
 }
 
 #[test]

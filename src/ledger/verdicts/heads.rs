@@ -10,7 +10,8 @@ use std::ops::ControlFlow;
 use aegis_crypto::{Digest, PublicKey, SeatCount, SeatNo, dsse, merkle};
 use serde::{Deserialize, Serialize};
 
-use super::tree::{VerdictLog, VerdictTree};
+use super::stored;
+use super::tree::{VerdictLog, VerdictSubtrees, VerdictTree};
 use crate::memory::Ledger;
 use crate::refusals::Receipt;
 use crate::tables::verdict::space_name;
@@ -109,22 +110,38 @@ pub struct UnsignedHead {
     space: Option<SpaceId>,
     size: u64,
     root: Digest,
-    /// The time of the newest verdict that it covers.
-    final_at: LedgerTime,
+    /// A seat's own clock must reach this time, since a leader could otherwise skip the waits of a decision.
+    not_before: LedgerTime,
     signed: SignedHead,
 }
 
 record!(UnsignedHead in UnsignedHeads, "unsigned head", key::of_space(space: Option<&'a SpaceId>));
 
 impl UnsignedHead {
-    pub(super) fn of(space: Option<&SpaceId>, log: &VerdictLog) -> Self {
+    pub(super) fn of(space: Option<&SpaceId>, log: &VerdictLog, now: LedgerTime) -> Self {
         Self {
             space: space.cloned(),
             size: log.tree.size(),
             root: log.tree.root(),
-            final_at: log.last.map_or(LedgerTime(0), |(_, at)| at),
+            not_before: log.last_at().min(now),
             signed: SignedHead::default(),
         }
+    }
+
+    /// Lets each head wait for all unsigned verdicts of its space, as long as they could have taken under the right time.
+    pub(crate) fn correct_all(tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
+        for mut head in Self::all(tx.before)? {
+            let space = head.space.clone();
+            let (log, mut end) = (tx.read::<VerdictLog>(space.as_ref())?.unwrap_or_default(), tx.time);
+            for number in (SignedHead::newest_size(tx.before, space.as_ref())?..=log.tree.size()).skip(1) {
+                if let Some(verdict) = tx.read::<VerdictSubtrees>((space.as_ref(), number))? {
+                    end = end.max(stored(tx, verdict.proposal)?.waits_end_after(tx.before, tx.time)?);
+                }
+            }
+            head.not_before = head.not_before.max(log.last_at()).min(end);
+            tx.put(space.as_ref(), &head);
+        }
+        Ok(())
     }
 
     /// Returns the text to sign now, and drops the signatures of another epoch or incarnation.
@@ -157,7 +174,7 @@ pub fn head_tasks(archive: &dyn Archive, genesis: &Genesis, key: &PublicKey) -> 
     let task = |mut unsigned: UnsignedHead| HeadTask {
         head: unsigned.renew(genesis.cluster_id(), committee.epoch, core.incarnation),
         seat: own.filter(|own| !core.awaits_incarnation && !unsigned.signed.signatures.contains_key(own)),
-        not_before: core.seats_wait_until(unsigned.final_at, unsigned.final_at),
+        not_before: unsigned.not_before,
     };
     Ok(heads.into_iter().map(task).collect())
 }
@@ -190,7 +207,7 @@ impl Ledger {
         }
         tx.put((space, size), &unsigned.signed);
         match tx.read::<VerdictLog>(space)?.filter(|log| log.tree.size() > size) {
-            Some(log) => tx.put(space, &UnsignedHead::of(space, &log)),
+            Some(log) => tx.put(space, &UnsignedHead::of(space, &log, tx.time)),
             None => tx.remove::<UnsignedHead>(space),
         }
         Ok(())

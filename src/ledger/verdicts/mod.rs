@@ -179,7 +179,7 @@ impl Ledger {
         let (text, space) = (log.append(tx, &verdict), verdict.space.as_ref());
         tx.put(no, &VerdictRecord(text));
         if verdict.closing.is_some() && tx.read::<heads::UnsignedHead>(space)?.is_none() {
-            tx.put(space, &heads::UnsignedHead::of(space, &log));
+            tx.put(space, &heads::UnsignedHead::of(space, &log, tx.time));
         }
         Ok(())
     }

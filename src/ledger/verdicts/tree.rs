@@ -29,6 +29,10 @@ pub struct VerdictSubtrees {
 record!(VerdictSubtrees in VerdictSubtrees, "subtrees of a verdict", key::verdict(space: Option<&'a SpaceId>, number: u64));
 
 impl VerdictLog {
+    pub(super) fn last_at(&self) -> LedgerTime {
+        self.last.map_or(LedgerTime(0), |(_, at)| at)
+    }
+
     /// Returns the text of the verdict.
     pub(super) fn append(&mut self, tx: &mut Transaction<'_>, verdict: &Verdict) -> String {
         let (text, space) = (verdict.to_canonical(), verdict.space.as_ref());

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aegis_answers::governance::Appeal;
 use aegis_crypto::{Digest, merkle};
-use aegis_ledger::{Founding, LedgerTime, Outcome, SpaceId, Verdict, VerdictAnswer};
+use aegis_ledger::{Founding, LedgerTime, Outcome, SpaceId, Statement, Verdict, VerdictAnswer};
 use aegis_verify::{ProvenVerdict, VerdictTrust};
 
 use crate::cluster::Cluster;
@@ -52,11 +52,11 @@ pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>, has_ris
 /// The verdict must follow from the last statement that a quorum has signed about the proposal.
 fn check_answer(cluster: &Cluster, verdict: &Verdict) {
     let certified = &cluster.invariants.signatures.certified;
-    let Some(closing) = verdict.closing else {
+    if verdict.closing.is_none() {
         return Invariant::OneVerdict
             .require(certified.iter().all(|it| it.proposal != verdict.proposal), || format!("{verdict:?}"));
-    };
-    let named = certified.iter().find(|it| Digest::of(it.to_canonical()) == closing);
+    }
+    let named = last_statement(cluster, verdict);
     let is_right = named.is_some_and(|named| {
         let mut later = certified.iter().filter(|it| it.incarnation == named.incarnation && it.ordinal > named.ordinal);
         let is_lost = named.incarnation != verdict.incarnation;
@@ -75,6 +75,16 @@ fn earliest(cluster: &Cluster, begin: LedgerTime) -> u64 {
     corrections.map(|it| *it.start()).min().unwrap_or(begin.0)
 }
 
+/// Returns the true time before which no seat may sign a verdict. A correction of the time shortens no appeal window.
+fn due_ms(cluster: &Cluster, verdict: &Verdict) -> u64 {
+    let window_end = |it: &Statement| earliest(cluster, it.closed_at) + (it.final_after.0 - it.closed_at.0);
+    earliest(cluster, verdict.final_at).max(last_statement(cluster, verdict).map_or(0, window_end))
+}
+
+fn last_statement<'c>(cluster: &'c Cluster, verdict: &Verdict) -> Option<&'c Statement> {
+    cluster.invariants.signatures.certified.iter().find(|it| Some(Digest::of(it.to_canonical())) == verdict.closing)
+}
+
 /// The ledger has all acknowledged appeals. The verdict waits for their review, and for the second vote if there is one.
 fn check_appeals(cluster: &mut Cluster, verdict: &Verdict) {
     let proposal = verdict.proposal.to_string();
@@ -89,8 +99,7 @@ fn check_appeals(cluster: &mut Cluster, verdict: &Verdict) {
     }
     let Some(appeal) = appeal else { return };
     let review_ended = appeal.decision.as_ref().map_or(appeal.until.0, |decision| decision.time.0);
-    let mut certified = cluster.invariants.signatures.certified.iter();
-    let named = certified.find(|it| Some(Digest::of(it.to_canonical())) == verdict.closing);
+    let named = last_statement(cluster, verdict);
     let is_right = match &appeal.decision {
         Some(decision) if decision.revote => named.is_none_or(|it| it.round > 1 && it.final_after == it.closed_at),
         Some(_) => verdict.answer == VerdictAnswer::Yes,
@@ -109,6 +118,7 @@ fn check_history(cluster: &Cluster, space: &Option<SpaceId>, verdicts: &[Verdict
         Invariant::OneVerdict
             .require((verdict.number, verdict.previous) == place, || format!("{verdict:?} is no {place:?}"));
     }
+    let due = Vec::from_iter(verdicts.iter().map(|it| due_ms(cluster, it)));
     let incarnation = verdicts.last().unwrap().incarnation;
     let mut others = BTreeMap::<Digest, Vec<Host>>::new();
     for ((_, _, node), heads) in
@@ -120,8 +130,7 @@ fn check_history(cluster: &Cluster, space: &Option<SpaceId>, verdicts: &[Verdict
                 others.entry(head.root).or_default().push(*node);
                 continue;
             }
-            // A verdict from a wrong time is signed once that is corrected.
-            let early_ms = earliest(cluster, verdicts[size - 1].final_at).saturating_sub(head.signed_ms);
+            let early_ms = due[..size].iter().max().unwrap().saturating_sub(head.signed_ms);
             let is_in_time = early_ms <= CLOCK_TOLERANCE_MS;
             Invariant::OneVerdict
                 .require(is_in_time, || format!("node {node} has signed verdict {size} {early_ms} ms too early"));

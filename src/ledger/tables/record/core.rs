@@ -69,12 +69,6 @@ impl CoreRecord {
     pub fn uncertified(&self, certified_from: Ordinal) -> u64 {
         Ordinal(self.closings).next().0.saturating_sub(certified_from.0).saturating_sub(self.certified)
     }
-
-    /// Returns the time that a seat's own clock must reach before it signs what the ledger has recorded at `recorded_at`. A
-    /// leader could otherwise skip a wait that ends at `end`. Only an administrator can set ledger time back, which ends it.
-    pub(crate) fn seats_wait_until(&self, end: LedgerTime, recorded_at: LedgerTime) -> LedgerTime {
-        if recorded_at > self.time { LedgerTime(0) } else { end }
-    }
 }
 
 /// The stored form. Serde skips fields that were added to the record after its first release, so `V1` never changes.

@@ -123,5 +123,9 @@ pub fn signable_from(archive: &dyn Archive, signature: SignatureId) -> Result<Le
     let Some((executed_at, record)) = executed else {
         return Ok(LedgerTime(0));
     };
-    Ok(core(archive)?.seats_wait_until(record.executable_from(), executed_at))
+    let core = core(archive)?;
+    if executed_at <= core.time {
+        return Ok(record.executable_from());
+    }
+    Ok(record.executable_from().min(record.waits_end_after(archive, core.corrected_at)?))
 }
