@@ -24,7 +24,7 @@ from verify_round import GRACE_MS, Round, result_of
 from verify_secret import DECRYPTION, SecretRound
 from verify_settings import settings_of
 from verify_signed import KEY, Cluster, Written, checkpoint, digest, included, root_of, signed_act, tagged, unhex
-from verify_support import EDITIONS, LEDGER_ACTIONS, SUPPORT, WITHOUT
+from verify_support import EDITIONS, LEDGER_ACTIONS, WITHOUT
 
 SEATS_MAX = 31
 # In the order of their numbers in the record of a closing.
@@ -170,7 +170,7 @@ class Closing:
     def check_result(self, vote: Round, count: Callable[[int], Counted], is_last: bool = True) -> Counted:
         """`count` counts the round with an edition of the safeguards."""
         counts = [count(edition) for edition in EDITIONS]
-        counted, least = counts[vote.edition], SUPPORT if vote.is_lengthened else WITHOUT
+        counted, least = counts[vote.edition], vote.least_edition
         self.lacks_support = counted.outcome == "approved" and counts[-1].support is not None
         result = vote.full_result(counted, counts.index(counted, least))
         is_counted = self.statement["result"] == digest(as_canonical(result).decode())

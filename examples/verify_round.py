@@ -64,7 +64,7 @@ class Round:
         self.edition, version = divmod(version, verify_support.PER_EDITION)
         is_known = self.edition in verify_support.EDITIONS and (version > 1 or not self.edition)
         require(is_known, "its tally version is not known here")
-        self.usual_version, self.is_lengthened = version, False
+        self.usual_version, self.least_edition = version, verify_support.WITHOUT
         self.has_departures = version in REPLACED_VERSIONS
         self.tally_version = REPLACED_VERSIONS.get(version, version)
         require(self.tally_version in self.tally_versions, "its tally version is not known here")
@@ -193,8 +193,12 @@ class Round:
         else:
             return
         expected = opened + time // int(self.terms["max_rounds"])
-        self.is_lengthened = expected < opened + self.least_time_ms()
-        expected = max(expected, opened + self.least_time_ms())
+        keeps_period = named is None and time >= int(self.policy["voting_period_s"]) * 1_000
+        is_fair = keeps_period and self.edition == verify_support.RIGHTS and self.document["type"] != "approval"
+        least = verify_support.fair_time_ms(self.policy, is_change=False) if is_fair else self.least_time_ms()
+        if expected < opened + least:
+            expected = opened + least
+            self.least_edition = verify_support.RIGHTS if is_fair else verify_support.SUPPORT
         require(time >= 0 and self.deadline_ms == expected, "the round has another deadline")
 
     def least_time_ms(self) -> int:

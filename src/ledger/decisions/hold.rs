@@ -15,7 +15,7 @@ impl FrozenTerms {
 
     /// Returns the end of a hold that begins at `since`. It does not shorten the least time of a second vote.
     pub(crate) fn hold_ends(&self, since: LedgerTime, hold_s: u64, is_second: bool) -> LedgerTime {
-        since.plus_s(hold_s).max(self.opened_at.plus_ms(self.round_ms_min(is_second)))
+        since.plus_s(hold_s).max(self.opened_at.plus_ms(self.second_vote_ms_min(is_second)))
     }
 
     /// Returns the time until which a closing at `closed_at` must count the ballots that were signed. Only the ledger

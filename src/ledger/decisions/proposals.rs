@@ -498,6 +498,7 @@ impl Ledger {
         if let Some(rights) = frozen.safeguards.as_mut().and_then(|it| it.rights.as_mut()) {
             rights.ignores_delegations = electorate.electors.iter().any(|it| it.ignored_delegate.is_some());
         }
+        frozen.deadline = deadline.max(now.plus_ms(frozen.round_ms_min(false)));
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);
         Ok(OpeningTerms { frozen, electorate, by_deciders, ignored_delegations })

@@ -144,7 +144,7 @@ impl Ledger {
         }
         let decides = !closing.followed && !frozen.policy.accuracy_when_verified;
         let right = match right_side(closing.outcome).filter(|_| decides) {
-            Some(_) if frozen.safeguards.is_some() => self.side_of_members(tx, no)?,
+            Some(_) if frozen.safeguards.is_some() => self.side_of_members(tx, no, &frozen)?,
             // Without safeguards the outcome is right, unless the author's settings have asked for more than a majority.
             Some(Choice::Against) if !frozen.counting.is_default() => (closing.tally.power_of(Choice::For)
                 <= closing.tally.power_of(Choice::Against))
@@ -160,7 +160,12 @@ impl Ledger {
 
     /// Returns the side for which most members have voted themselves, if they are more than a third of their space's voters.
     /// The author chooses the method and the electors, so the outcome says nothing about who is right.
-    fn side_of_members(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<Option<Choice>, ArchiveError> {
+    fn side_of_members(
+        &self,
+        tx: &Transaction<'_>,
+        no: ProposalNo,
+        frozen: &FrozenTerms,
+    ) -> Result<Option<Choice>, ArchiveError> {
         let is_member =
             |agent| self.agents.id(agent).and_then(|id| self.agents.get(id)).is_some_and(|it| !it.is_guest());
         let answers = tx.answers(no)?.into_iter().filter(|answered| !answered.excluded && is_member(answered.agent));
@@ -168,6 +173,11 @@ impl Ledger {
             return Ok(None);
         };
         let (space, too_many) = (tx.space_of(no)?, heads.saturating_mul(3));
+        // A side does not become a third because members, perhaps its own, have been suspended since.
+        if frozen.elector_rights().is_some() && usize::try_from(frozen.electorate_size).is_ok_and(|all| all >= too_many)
+        {
+            return Ok(None);
+        }
         Ok((self.voting_members(space.as_ref()).take(too_many).count() < too_many).then_some(side))
     }
 

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::count::Weight;
 use crate::memory::{OutstandingVotes, TallyRules};
-use crate::rules::{SupportRule, more_than_a_third};
+use crate::rules::{SupportRule, more_than_a_third, round_ms};
 use crate::tables::{ElectorRights, FrozenTerms, Safeguards, Sanction, Tally};
 use crate::types::{AgentId, Choice, Outcome, PowerSource, SafeguardEdition, Tie};
 
@@ -211,14 +211,25 @@ impl FrozenTerms {
 
     /// Returns the least time that a round gives to the electors. `is_second` is true after an appeal.
     pub(crate) fn round_ms_min(&self, is_second: bool) -> u64 {
+        if self.keeps_policys_period() { self.policy.fair_time_ms(false) } else { self.second_vote_ms_min(is_second) }
+    }
+
+    pub(crate) fn second_vote_ms_min(&self, is_second: bool) -> u64 {
         self.safeguards_outside_meetings().filter(|_| is_second).map_or(0, |_| self.policy.fair_time_ms(false))
+    }
+
+    /// Returns true if the author has not shortened the period. The rounds of the author's method must not shorten it either.
+    fn keeps_policys_period(&self) -> bool {
+        let asked_ms = self.safeguards.as_ref().and_then(|it| it.round_ms);
+        self.elector_rights().is_some() && asked_ms >= Some(round_ms(self.policy.voting_period_s, self.max_rounds))
     }
 
     /// Returns the first edition that allows this round. Without safeguards, none lasts longer than its document says.
     pub(crate) fn least_edition(&self) -> SafeguardEdition {
-        match self.safeguards.as_ref().and_then(|it| it.round_ms) {
-            Some(asked_ms) if self.round_ms() > asked_ms => SafeguardEdition::Support,
-            _ => SafeguardEdition::Without,
+        match self.safeguards.as_ref().and_then(|it| it.round_ms).filter(|asked_ms| self.round_ms() > *asked_ms) {
+            Some(_) if self.keeps_policys_period() => SafeguardEdition::Rights,
+            Some(_) => SafeguardEdition::Support,
+            None => SafeguardEdition::Without,
         }
     }
 }

@@ -496,3 +496,43 @@ fn a_suspension_closes_early_only_if_no_ballot_could_change_its_outcome() {
         }
     }
 }
+
+#[test]
+fn the_rounds_of_an_authors_method_have_the_fair_time_unless_the_author_shortens_the_period() {
+    for (level, period, round_s, edition) in [
+        (Level::Nine, json!({}), 60, 0),
+        (Level::LATEST, json!({}), 300, 2),
+        (Level::LATEST, json!({"voting_period_s": 300}), 300, 2),
+        (Level::LATEST, json!({"voting_period_s": 295}), 59, 0),
+        (Level::LATEST, json!({"voting_period_s": 2_000}), 400, 0),
+    ] {
+        let mut world = group(level, 3);
+        world.install(Policy { voting_period_s: 300, ..Policy::all_first(level).remove(0) }).unwrap();
+        let mut fields = period.clone();
+        fields["method"] = json!("confidence_weighted");
+        let no = world.propose_with(fields).unwrap();
+        let frozen = world.view(no).record.frozen.unwrap();
+        assert_eq!((frozen.max_rounds, frozen.deadline.since_ms(frozen.opened_at)), (5, round_s * 1_000), "{period}");
+        decide(&mut world, no, "fff");
+        assert_eq!(version(&world, no).as_str().unwrap().parse::<u32>().unwrap() / 100, edition, "{period}");
+        assert_proofs_verify(&world);
+    }
+}
+
+#[test]
+fn suspensions_do_not_make_a_minority_the_side_that_is_right() {
+    let mut world = group(Level::LATEST, 10);
+    let no = world.propose_with(json!({"voting_period_s": 4 * WEEK_S})).unwrap();
+    world.sides(no, "aaaf");
+    for target in [2, 3] {
+        let quarantine = propose(&mut world, &suspension("quarantine", target));
+        decide(&mut world, quarantine, "f..fffffff");
+        assert_eq!(standing(&world, target), Standing::Quarantined);
+    }
+    let accuracy = |world: &World| query::conduct(&world.tables, AgentNo(4)).unwrap().accuracy;
+    world.settle();
+    let before = accuracy(&world);
+    assert_eq!(decide(&mut world, no, ""), Outcome::Rejected);
+    world.settle();
+    assert_eq!(accuracy(&world), before);
+}

@@ -327,8 +327,11 @@ impl VoteGenerator {
         }
         self.document = aegis_crypto::canonicalize(&document.to_string(), 16).unwrap();
         frozen.safeguards = Safeguards::of(&aegis_ledger::Document::parse(&self.document).unwrap(), frozen, edition);
+        let fair_end = frozen.opened_at.plus_ms(frozen.policy.fair_time_ms(false));
         if self.terms.is_second {
-            frozen.deadline = frozen.opened_at.plus_ms(frozen.policy.fair_time_ms(false));
+            frozen.deadline = fair_end;
+        } else if edition == SafeguardEdition::Rights && frozen.policy.voting_period_s == PERIOD_S {
+            frozen.deadline = frozen.deadline.max(fair_end);
         }
         self.terms.proposal_digest = Digest::of(&self.document);
         freeze(&mut self.terms, &self.electors, &self.document);

@@ -44,16 +44,18 @@ fn search(level: Level, seed: u64) -> Group {
     group
 }
 
+#[expect(clippy::print_stdout, reason = "the test shows every history that has failed")]
 fn check_seeds(seeds: Range<u64>) {
-    for seed in chosen_seed().map_or(seeds, |seed| seed..seed + 1) {
+    let has_failed = |seed: &u64| {
         let search = || {
-            let group = search(Level::LATEST, seed);
+            let group = search(Level::LATEST, *seed);
+            assert!(group.breaches.is_empty(), "{:?}\n{}", group.breaches, group.story.join("\n"));
             assert_proofs_verify(&group.world);
-            group
         };
-        let group = catch_unwind(search).unwrap_or_else(|_| panic!("{SEED}={seed} has failed"));
-        assert!(group.breaches.is_empty(), "{SEED}={seed}: {:?}\n{}", group.breaches, group.story.join("\n"));
-    }
+        catch_unwind(search).inspect_err(|_| println!("{SEED}={seed} has failed")).is_err()
+    };
+    let failed = Vec::from_iter(chosen_seed().map_or(seeds, |seed| seed..seed + 1).filter(has_failed).take(10));
+    assert!(failed.is_empty(), "run these again with {SEED}: {failed:?}");
 }
 
 #[test]
