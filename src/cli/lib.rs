@@ -7,25 +7,16 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-mod analyser;
-mod analysis;
 mod auditor;
 mod author;
 mod connection;
-mod drafts;
-mod federation;
+mod extensions;
 mod file_digest;
-mod gate;
 mod line;
-mod mcp;
 mod operator;
-mod panel;
 mod services;
-mod signing;
-mod supervision;
 mod terminal;
 mod tools;
-mod ui;
 mod voter;
 
 use std::ffi::OsString;

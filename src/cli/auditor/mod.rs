@@ -3,6 +3,5 @@
 pub(crate) mod audit;
 pub(crate) mod checkpoint;
 pub(crate) mod export;
-pub(crate) mod mirror;
 pub(crate) mod post_quantum;
 pub(crate) mod verify;

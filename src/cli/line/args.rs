@@ -5,21 +5,20 @@ use clap::{CommandFactory as _, Parser, Subcommand};
 use super::nouns::{
     AuditVerb, ClusterVerb, DelegationVerb, ElectionVerb, ErasureVerb, MeetingVerb, ProposalNoun, SignerVerb,
 };
-use crate::auditor::{audit, checkpoint, mirror, verify};
+use crate::auditor::{audit, checkpoint, verify};
 use crate::author::{policy, propose};
 use crate::connection::context::{Context, Global, GlobalOption};
-use crate::drafts::{draft, shared};
-use crate::operator::{
-    agent, committee, doctor, enrolment, init, notify, restore, serve, snapshot, space, status, token,
-};
+use crate::extensions::drafts::{draft, shared};
+use crate::extensions::elections::{count, import};
+use crate::extensions::signing::{seal, signer};
+use crate::extensions::{analysis, bench, gate, mcp, mirror, notify, panel, registrar, relay, web};
+use crate::operator::{agent, committee, doctor, init, restore, serve, snapshot, space, status, token};
 use crate::services::{follow, parameter};
-use crate::signing::{seal, signer};
 use crate::terminal::failure::{EXIT_CODES, Failure};
 use crate::terminal::runtime::{block_on, block_on_reader};
-use crate::tools::{bench, completions, count, demo, dev, import, keygen};
+use crate::tools::{completions, demo, dev, keygen};
 use crate::voter::acts::{self, TypedAct, erasures};
 use crate::voter::{approvals, meetings, results, search, vote};
-use crate::{analysis, gate, mcp, panel, ui};
 
 /// A ledger of decisions that nobody can silently change, skew or lose
 #[derive(Debug, Parser)]
@@ -54,12 +53,12 @@ pub(crate) enum CliCommand {
     Agent(agent::AgentCommand),
     /// Invite people, or let them join with OpenID Connect
     #[command(subcommand)]
-    Registrar(enrolment::RegistrarCommand),
+    Registrar(registrar::RegistrarCommand),
     /// Join a cluster to which you are invited
-    Join(enrolment::JoinArgs),
+    Join(registrar::JoinArgs),
     /// Let a group vote as one body in another space or cluster
     #[command(subcommand)]
-    Federation(crate::federation::FederationCommand),
+    Federation(relay::FederationCommand),
     /// Manage spaces, each with its own members and proposals
     #[command(subcommand)]
     Space(space::SpaceCommand),
@@ -87,7 +86,7 @@ pub(crate) enum CliCommand {
     /// List and answer requests for approval, and set their rules
     Approval(approvals::ApprovalsArgs),
     /// Vote in a browser on this machine, with your key file
-    Ui(ui::UiArgs),
+    Ui(web::UiArgs),
     /// Show the results of proposals
     Results(results::ResultsArgs),
     /// Search titles, texts, reasons and agents
@@ -217,9 +216,9 @@ impl CliCommand {
             Self::Completions(args) => completions::run(context, &args, Args::with_acts()),
             Self::Demo(args) => block_on(demo::run(context, &args)),
             Self::Agent(command) => block_on(agent::run(context, &command)),
-            Self::Registrar(command) => block_on(enrolment::run(context, &command)),
-            Self::Join(args) => block_on(enrolment::join(context, &args)),
-            Self::Federation(command) => block_on(crate::federation::run(context, &command)),
+            Self::Registrar(command) => block_on(registrar::run(context, &command)),
+            Self::Join(args) => block_on(registrar::join(context, &args)),
+            Self::Federation(command) => block_on(relay::run(context, &command)),
             Self::Space(command) => block_on(space::run(context, &command)),
             Self::Token(command) => block_on(token::run(context, &command)),
             Self::Propose(args) => block_on(propose::run(context, *args)),
@@ -232,7 +231,7 @@ impl CliCommand {
             Self::Mcp(args) => block_on_reader(mcp::run(context, &args)),
             Self::Notify(command) => block_on(notify::run(context, &command)),
             Self::Approval(args) => block_on(approvals::run(context, &args)),
-            Self::Ui(args) => block_on(ui::run(context, &args)),
+            Self::Ui(args) => block_on(web::run(context, &args)),
             Self::Results(args) => block_on(results::run(context, &args)),
             Self::Search(args) => block_on(search::run(context, &args)),
             Self::Proposal(noun) => noun.run(context),

@@ -6,12 +6,12 @@ use clap::{Args, Subcommand};
 use crate::auditor::{audit, checkpoint};
 use crate::author::{proposals, propose};
 use crate::connection::context::Context;
-use crate::drafts::comment;
+use crate::extensions::drafts::comment;
+use crate::extensions::elections::{count, import};
+use crate::extensions::signing::{seal, signer};
 use crate::operator::{autopilot, cluster, config_check, doctor, folder, init, status};
-use crate::signing::{seal, signer};
 use crate::terminal::failure::Failure;
 use crate::terminal::runtime::block_on;
-use crate::tools::{count, import};
 use crate::voter::{advice, ballot};
 
 #[derive(Debug, Args)]

@@ -18,11 +18,11 @@ use tokio_util::sync::CancellationToken;
 use crate::connection::context::Context;
 use crate::connection::node_files::load_config;
 use crate::connection::orders::OrderSigner;
-use crate::operator::registrar::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::tools::first_votes::{self, FirstVotes};
 use crate::tools::next;
+use crate::tools::trial_agents::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
 
 /// The time limit for the first requests to the node.
 const PATIENCE: Duration = Duration::from_secs(30);

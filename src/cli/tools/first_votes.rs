@@ -11,8 +11,8 @@ use aegis_ledger::{AgentId, BallotAnswer, Rank, Status};
 use aegis_offline::folder::ClusterFolder;
 use serde_json::{Value, json};
 
-use crate::operator::registrar::TrialAgent;
 use crate::terminal::failure::Failure;
+use crate::tools::trial_agents::TrialAgent;
 use crate::tools::trial_registrar::TrialRegistrar;
 
 /// The voting period, in seconds.

@@ -6,8 +6,8 @@ use aegis_answers::BASE;
 use aegis_answers::votes::FIRST_VOTE;
 use aegis_offline::folder::ClusterFolder;
 
-use crate::operator::registrar::TrialAgent;
 use crate::terminal::shell::quoted;
+use crate::tools::trial_agents::TrialAgent;
 
 /// Returns the path by which this program was called, since the commands must call it in the same way.
 pub(crate) fn program() -> String {

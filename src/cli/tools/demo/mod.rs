@@ -13,7 +13,6 @@
 
 mod certified;
 mod members;
-pub(crate) mod nodes;
 mod parties;
 mod ports;
 mod replay;
@@ -35,16 +34,17 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
-use crate::operator::registrar::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
+use crate::operator::local_nodes::DemoNodes;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::tools::first_votes::{self, FirstVotes};
 use crate::tools::next;
+use crate::tools::trial_agents::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
 
 use certified::{CertifiedBill, ClosedBill};
 use members::HouseVoter;
-use nodes::DemoNodes;
+
 use replay::{Bill, DecidedBill, Replay};
 use roll_calls::{BILLS, HOUSE_VOTES_84, RollCalls};
 

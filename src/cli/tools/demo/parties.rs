@@ -7,7 +7,7 @@ use aegis_client::Client;
 
 use super::members::HouseVoter;
 use super::roll_calls::{BILLS, RollCalls};
-use crate::analysis;
+use crate::extensions::analysis;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 

@@ -13,7 +13,7 @@ use tokio::time::timeout;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
-use crate::gate::{TrustArgs, current_folder};
+use crate::extensions::gate::{TrustArgs, current_folder};
 use crate::terminal::failure::{Exit, Failure};
 
 /// How long to wait for a node at the start. MCP clients give up on a server that takes long to answer.

@@ -13,7 +13,7 @@ use aegis_ledger::AgentId;
 use clap::{Args, Subcommand};
 
 use crate::connection::context::Context;
-use crate::gate::TrustArgs;
+use crate::extensions::gate::TrustArgs;
 use crate::terminal::failure::{Exit, Failure};
 use identity::{ModelIdentity, check_at_start, connection_failed};
 

@@ -18,7 +18,7 @@ use super::proposal::{DecidingSigner, ProposalArgs, SignerDraft, print_id};
 use super::safe_checks::check_new_safe;
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::gate::parse_id;
+use crate::extensions::gate::parse_id;
 use crate::terminal::failure::{Exit, Failure};
 
 const LONGEST_S: u32 = 3_600;

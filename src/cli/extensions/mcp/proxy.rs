@@ -17,8 +17,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::identity::{ModelIdentity, check_at_start, connection_failed, located};
 use crate::connection::context::Context;
-use crate::gate::current_folder;
-use crate::gate::{NodeArgs, TrustArgs};
+use crate::extensions::gate::current_folder;
+use crate::extensions::gate::{NodeArgs, TrustArgs};
 use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;

@@ -20,10 +20,10 @@ use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::connection::orders::REGISTRAR_KEY;
+use crate::extensions::elections::count::{self, COUNT_IT, CountRuleArgs, ElectionFileArgs};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::tools::count::{self, COUNT_IT, CountRuleArgs, ElectionFileArgs};
 use crate::voter::sheet;
 use booth::Booth;
 

@@ -16,10 +16,10 @@ use tokio::time::{Instant, sleep};
 use super::report;
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
+use crate::operator::local_nodes::DemoNodes;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
-use crate::tools::demo::nodes::DemoNodes;
 
 /// How long the nodes may take to become ready.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);

@@ -17,7 +17,7 @@ use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::connection::waiting;
-use crate::supervision::SupervisionArgs;
+use crate::extensions::supervision::SupervisionArgs;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;

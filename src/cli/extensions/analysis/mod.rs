@@ -14,8 +14,8 @@ use aegis_client::{Client, ClientError, NodeAnswer};
 use aegis_ledger::{AgentId, Ppb};
 use clap::{Args, Subcommand};
 
-use crate::analyser;
 use crate::connection::context::Context;
+use crate::extensions::analyser;
 use crate::terminal::console::{bar, plain};
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use crate::connection::context::Context;
 use crate::connection::waiting;
-use crate::supervision::SupervisionArgs;
+use crate::extensions::supervision::SupervisionArgs;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::terminal::table::TextTable;

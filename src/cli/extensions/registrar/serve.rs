@@ -16,7 +16,7 @@ use tokio::net::TcpListener;
 use super::RegistrarKey;
 use crate::connection::context::Context;
 use crate::connection::waiting;
-use crate::supervision::SupervisionArgs;
+use crate::extensions::supervision::SupervisionArgs;
 use crate::terminal::console::note_for_operator;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
