@@ -655,6 +655,50 @@ tests:
               description: "`aegis status` shows what is wrong and what to do."
               runbook: "docs/monitoring.md#aegisalarm"
 
+  - name: "findings that are no alarms, and members that are no targets"
+    interval: 1m
+    input_series:
+      - series: 'aegis_finding{job="aegis",instance="a",code="cluster_set_back"}'
+        values: '1x40'
+      - series: 'aegis_finding{job="aegis",instance="a",code="low_space"}'
+        values: '1x40'
+      - series: 'aegis_alarm{job="aegis",instance="b",code="low_space"}'
+        values: '1x40'
+      - series: 'aegis_members{job="aegis",instance="a"}'
+        values: '4x40'
+      - series: 'up{job="aegis",instance="a"}'
+        values: '1x40'
+      - series: 'up{job="aegis",instance="b"}'
+        values: '0x40'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: AegisUnhealthy
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AegisMemberNotScraped
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: AegisUnhealthy
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+              code: cluster_set_back
+            exp_annotations:
+              summary: "aegis: the doctor finds cluster_set_back"
+              description: "`aegis doctor` shows what is wrong and what to do."
+              runbook: "docs/monitoring.md#aegisunhealthy"
+      - eval_time: 35m
+        alertname: AegisMemberNotScraped
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: aegis
+            exp_annotations:
+              summary: "aegis: Prometheus does not scrape 2 of the nodes"
+              description: "No alert can fire for these nodes. `aegis status` lists all nodes; add the missing ones to the job's targets."
+              runbook: "docs/monitoring.md#aegismembernotscraped"
+
   - name: "proposals failing: one a second for minutes, not a few at a change of leader"
     interval: 15s
     input_series:

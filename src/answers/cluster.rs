@@ -4,6 +4,7 @@ mod autopilot;
 mod backups;
 mod comparison;
 mod level;
+mod logs;
 mod members;
 mod settings;
 
@@ -11,6 +12,7 @@ pub use autopilot::{AutopilotStatus, ReplacementObstacle, SilentVoter, Standby};
 pub use backups::{BackupKind, BackupReport, BackupStatus};
 pub use comparison::{ComparedNode, ComparisonReceipt, ComparisonState, TablesComparison};
 pub use level::{Hindrance, HoldLevelRequest, KeptBack, LevelStatus, LevelUnknown, RaiseLevelRequest};
+pub use logs::{LogLevel, NodeLog, NodeLogLine};
 pub use members::{
     Absence, Leadership, Member, MemberRole, MemberState, MembershipChanged, NewLearner, NodeAddresses, NodeNumber,
     PromoteRequest, TransferRequest,
@@ -31,6 +33,7 @@ pub const COMPARE: ApiPath<ComparisonReceipt> = ApiPath::new("/cluster/compariso
 pub const COMPARISON: ApiPath<TablesComparison> = ApiPath::new("/cluster/comparisons/{id}");
 pub const AUTOPILOT: ApiPath<AutopilotStatus> = ApiPath::new("/cluster/autopilot");
 pub const SETTINGS: ApiPath<NodeSettings> = ApiPath::new("/cluster/settings");
+pub const LOG_LINES: ApiPath<NodeLog> = ApiPath::new("/cluster/logs");
 pub const SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot");
 pub const LIVE_SNAPSHOT: ApiPath<Raw> = ApiPath::new("/cluster/snapshot/stream");
 pub const LOG: ApiPath<Raw> = ApiPath::new("/cluster/log");

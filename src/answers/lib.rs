@@ -16,6 +16,7 @@ pub mod bundle;
 pub mod cluster;
 pub mod comments;
 pub mod committee;
+mod condition;
 pub mod drafts;
 pub mod erasures;
 pub mod events;
@@ -49,6 +50,7 @@ pub mod votes;
 
 pub use aegis_crypto::json::digits::rounded_number;
 pub use batch::ItemRefused;
+pub use condition::{Condition, NoticedBy};
 pub use numbers::exact_json;
 pub use path::{ApiPath, BASE, PAGE_ITEMS_MAX, Page, Raw, Target};
 pub use problem::{DocumentNeeds, ProblemDocument};

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::Digest;
+use aegis_ledger::SeatName;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -10,6 +11,7 @@ use utoipa::ToSchema;
 use crate::agents::Deciders;
 use crate::cluster::{LevelStatus, LevelUnknown, Member, NodeNumber};
 use crate::committee::CommitteeStatus;
+use crate::condition::Condition;
 use crate::path::{ApiPath, Raw};
 use crate::values::{Extensible, Time};
 
@@ -152,7 +154,15 @@ pub enum NodeRole {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Alarm {
     /// A stable name, like `low_space`.
-    pub code: String,
+    #[schema(value_type = String)]
+    pub code: Extensible<Condition>,
+    /// The other node that the alarm is about. Absent if it is about the node that raises it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub about_node: Option<NodeNumber>,
+    /// The name of the seat that the alarm is about. Absent if it is about none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub about_seat: Option<SeatName>,
     /// What is wrong and what to do.
     pub detail: String,
     /// The remedy, with which `detail` ends. Null if it has no separate remedy.
@@ -165,8 +175,19 @@ pub struct Alarm {
 }
 
 impl Alarm {
-    pub fn new(code: impl Into<String>, detail: impl Into<String>) -> Self {
-        Self { code: code.into(), detail: detail.into(), remedy: None, since: None }
+    pub fn new(condition: Condition, detail: impl Into<String>) -> Self {
+        let (code, detail) = (condition.into(), detail.into());
+        Self { code, about_node: None, about_seat: None, detail, remedy: None, since: None }
+    }
+
+    #[must_use]
+    pub fn about_node(self, node: u64) -> Self {
+        Self { about_node: Some(NodeNumber(node)), ..self }
+    }
+
+    #[must_use]
+    pub fn about_seat(self, seat: Option<SeatName>) -> Self {
+        Self { about_seat: seat, ..self }
     }
 
     /// Adds what to do about the problem.
@@ -236,6 +257,12 @@ pub struct NodeReading {
     /// This is known only from the node's own status.
     #[serde(skip)]
     pub has_seat: bool,
+}
+
+impl NodeReading {
+    pub fn raises(&self, condition: Condition) -> bool {
+        self.alarms.iter().any(|alarm| alarm.code == condition)
+    }
 }
 
 /// The health of a node.

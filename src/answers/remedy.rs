@@ -62,6 +62,8 @@ pub enum RemedyCommand<'a> {
         id: u64,
         name: &'a str,
     },
+    /// Restores the cluster from a snapshot that the operator has just saved.
+    RestoreSnapshot,
     /// Restores the cluster from the data on which the seats agree.
     RestoreFromNodes,
     RotateKey {
@@ -129,6 +131,7 @@ impl RemedyCommand<'_> {
                 format!("aegis restore --survivor {}", quoted(&format!("{id}/{name}")))
             }
             Self::RotateKey { seat } => format!("aegis committee rotate-key {seat} --out {seat}-new.pem"),
+            Self::RestoreSnapshot => "aegis restore SNAPSHOT".to_owned(),
             Self::RestoreFromNodes => "aegis restore --from-nodes".to_owned(),
             Self::NameDeciders => "aegis cluster name-deciders AGENTS".to_owned(),
             Self::Resume => "aegis proposal resume PROPOSAL".to_owned(),

@@ -8,11 +8,11 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_answers::cluster::NodeSettings;
 pub use aegis_answers::cluster::{
     Absence, AutopilotStatus, BackupKind, BackupReport, BackupStatus, Hindrance, KeptBack, Leadership, Member,
     MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, TablesComparison,
 };
+use aegis_answers::cluster::{LogLevel, NodeLog, NodeSettings};
 pub use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::Drafting;
@@ -95,6 +95,14 @@ pub trait Backend: Send + Sync + 'static {
 
     /// Returns the settings of a member, by default of this node.
     fn settings(&self, member: Option<NodeNumber>) -> BoxFuture<'_, Result<NodeSettings, ChangeError>>;
+
+    /// Returns the recent log lines of a member, by default of this node.
+    fn log_lines(
+        &self,
+        member: Option<NodeNumber>,
+        level: LogLevel,
+        from: Option<u64>,
+    ) -> BoxFuture<'_, Result<NodeLog, ChangeError>>;
 
     /// Returns the health reports of this node and of the members that answer.
     fn readings(&self) -> BoxFuture<'_, ClusterReadings>;

@@ -8,6 +8,7 @@ mod directory;
 mod documents;
 mod edge;
 mod events;
+mod examination;
 mod failed_write;
 mod fair_queue;
 mod feed;
@@ -33,6 +34,7 @@ pub use backend::{
 };
 pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};
+pub use examination::examine;
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};
 pub use routes::openapi;
 pub use service::forwarded::{CallerCheck, ClusterOperator};

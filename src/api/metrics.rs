@@ -230,6 +230,10 @@ catalogue! {
         "Duration of the last computation of the tables' digest, including its pauses."
     Gauge ALARM = "aegis_alarm", Count;
         "1 if this alarm is active, else 0."
+    Gauge FINDING = "aegis_finding", Count;
+        "1 if `aegis doctor` would report this problem, else 0. The leader examines the cluster every 15 seconds; without a leader, every node does."
+    Gauge MEMBERS = "aegis_members", Count;
+        "Number of the cluster's nodes, with or without a vote, as far as this node knows."
     Gauge PROPOSALS = "aegis_proposals", Count;
         "Proposals by status."
     Counter VOTES = "aegis_votes_total", Count;

@@ -69,6 +69,10 @@ impl Problem {
         self
     }
 
+    pub(crate) fn reason(&self) -> Option<&str> {
+        self.reason.as_ref().map(|it| it.reason.as_str())
+    }
+
     /// Names the tier of a proposal that asks for too little.
     pub(crate) fn with_tier(mut self, tier: Option<RequiredTier>) -> Self {
         self.extension = tier.map(Box::new).map(ProblemExtension::Tier).or(self.extension);

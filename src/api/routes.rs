@@ -236,6 +236,7 @@ routes! {
         cluster::comparison.operator_only();
         cluster::autopilot.operator_only();
         node::settings.operator_only().at_every_level();
+        node::log_lines.operator_only().at_every_level();
         backups::snapshot.unlimited().operator_only().at_every_level();
         backups::live_snapshot.operator_only().at_every_level();
         backups::log.operator_only().at_every_level();

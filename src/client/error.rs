@@ -11,10 +11,9 @@ use aegis_crypto::key::GenerateKeyError;
 use aegis_files::secret::SecretError;
 use aegis_ledger::{AgentId, Category, GenesisError, IdError};
 use aegis_verify::{EpochError, VerifyError};
+use rustls::CertificateError;
 
 use crate::secret::EncryptionError;
-
-pub(crate) const MAY_HAVE_RECEIVED: &str = "may have received the request";
 
 type AnyError = Box<dyn Error + Send + Sync>;
 
@@ -27,8 +26,8 @@ pub enum ClientError {
     Token,
     #[error("cannot set up the HTTP client")]
     Setup(#[source] reqwest::Error),
-    #[error("no node can be reached: {}", FailedEndpoints(tried))]
-    Unreachable { tried: Vec<(String, String)> },
+    #[error("no node can be reached: {}{}", FailedEndpoints(tried), cause.addition())]
+    Unreachable { tried: Vec<(String, String)>, cause: UnreachableCause },
     #[error(
         "too few nodes have confirmed the request to rule out that one lies; the others cannot be reached: {}",
         FailedEndpoints(tried)
@@ -115,6 +114,49 @@ pub enum ClientError {
     Invalid(AnyError),
 }
 
+/// Why no node has answered. Of several causes, an error has the last one in this list.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum UnreachableCause {
+    #[default]
+    Network,
+    UntrustedCertificate,
+    /// The node's certificate has expired, or is not valid yet.
+    CertificateTime,
+    /// The node's certificate is for another name or address.
+    CertificateName,
+    /// A node may have received a write, which may take effect.
+    LostAnswer,
+}
+
+impl UnreachableCause {
+    pub(crate) fn of(error: &reqwest::Error) -> Self {
+        // An `io::Error` does not return the error that it wraps as its source.
+        let first: &(dyn Error + 'static) = error;
+        let mut causes = std::iter::successors(Some(first), |it| match (*it).downcast_ref::<io::Error>() {
+            Some(wrapper) => wrapper.get_ref().map(|inner| inner as &(dyn Error + 'static)),
+            None => (*it).source(),
+        });
+        let Some(rustls::Error::InvalidCertificate(fault)) = causes.find_map(|it| it.downcast_ref()) else {
+            return Self::Network;
+        };
+        match fault {
+            CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
+                Self::CertificateName
+            }
+            CertificateError::Expired
+            | CertificateError::ExpiredContext { .. }
+            | CertificateError::NotValidYet
+            | CertificateError::NotValidYetContext { .. } => Self::CertificateTime,
+            _ => Self::UntrustedCertificate,
+        }
+    }
+
+    fn addition(self) -> &'static str {
+        if self == Self::LostAnswer { "; a node may have received the request" } else { "" }
+    }
+}
+
 /// The document of a proposal cannot be made.
 #[derive(Debug, thiserror::Error)]
 pub enum ProposingError {
@@ -192,7 +234,7 @@ impl ClientError {
     /// Whether the write that has failed with this error has taken effect, or may still do so.
     pub fn may_take_effect(&self) -> bool {
         match self {
-            Self::Unreachable { tried } => tried.iter().any(|(_, reason)| reason.contains(MAY_HAVE_RECEIVED)),
+            Self::Unreachable { cause, .. } => *cause == UnreachableCause::LostAnswer,
             Self::Unserved { problem, .. } | Self::Refused(problem) => problem.may_take_effect == Some(true),
             Self::Unknown { .. } | Self::TooFew { .. } | Self::Answer { .. } => true,
             _ => false,
@@ -203,10 +245,7 @@ impl ClientError {
     pub(crate) fn of_write(mut self, is_in_doubt: bool) -> Self {
         let is_untold = is_in_doubt && !self.may_take_effect();
         match &mut self {
-            Self::Unreachable { tried } if is_untold => {
-                let told = format!("; earlier, a node {MAY_HAVE_RECEIVED}");
-                tried.last_mut().into_iter().for_each(|(_, reason)| reason.push_str(&told));
-            }
+            Self::Unreachable { cause, .. } if is_untold => *cause = UnreachableCause::LostAnswer,
             Self::Unserved { problem, .. } | Self::Refused(problem) if is_untold => {
                 if !problem.leaves_write_open() {
                     problem.detail =

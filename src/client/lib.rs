@@ -49,7 +49,7 @@ pub use answer::Answer;
 pub use ballot::CheckedBallotForm;
 pub use certificate::{await_decision, certificate, verdict};
 pub use decided::{DecidedError, DecidedParameter, ParameterWatch, TrustedSpace, VerdictFeed};
-pub use error::{ClientError, CommandKeyError, ProposingError, TrustError};
+pub use error::{ClientError, CommandKeyError, ProposingError, TrustError, UnreachableCause};
 pub use nodes::{AnswerStream, Client, NodeAnswer};
 pub use parameter_proposal::{ChangeCondition, ParameterProposal};
 pub use pause::{pause_for, until_answered};

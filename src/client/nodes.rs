@@ -27,7 +27,7 @@ use uuid::Uuid;
 use zeroize::Zeroizing;
 
 use crate::error::ClientError;
-use crate::error::MAY_HAVE_RECEIVED;
+use crate::error::UnreachableCause;
 use crate::others::{check_credential_to, is_loopback, read_within, reason_of, retry_after};
 use crate::reader::{Reader, ReaderKey};
 
@@ -500,11 +500,12 @@ impl Client {
         request: &NodeRequest,
         credential: Option<HeaderValue>,
     ) -> Result<AnswerStream, ClientError> {
-        let (mut tried, mut unserved) = (Vec::new(), None);
+        let (mut tried, mut cause, mut unserved) = (Vec::new(), UnreachableCause::default(), None);
         for endpoint in self.rotation() {
             let response = match timeout(self.stall_timeout, self.send(endpoint, request, credential.as_ref())).await {
                 Ok(response) => response,
                 Err(undone) => {
+                    cause = cause.max(undone.cause);
                     tried.push((endpoint.text.clone(), undone.reason));
                     continue;
                 }
@@ -524,7 +525,7 @@ impl Client {
             }
             unserved = Some(ClientError::Unserved { endpoint: endpoint.text.clone(), problem: Box::new(problem) });
         }
-        Err(unserved.unwrap_or(ClientError::Unreachable { tried }))
+        Err(unserved.unwrap_or(ClientError::Unreachable { tried, cause }))
     }
 
     async fn ask(&self, request: &NodeRequest) -> Result<NodeAnswer, ClientError> {
@@ -556,13 +557,13 @@ impl Client {
                     return Err(last_answer.unwrap_or(unreachable));
                 }
                 // The earlier answer to a write is no longer true, since the last attempt may have taken effect.
-                Err(ClientError::Unreachable { mut tried }) => {
+                Err(ClientError::Unreachable { mut tried, cause }) => {
                     if let Some(ClientError::Unserved { endpoint, problem }) = last_answer
                         && let Some((_, reason)) = tried.iter_mut().find(|(it, _)| *it == endpoint)
                     {
                         reason.push_str(&format!("; before that it answered `{}`", problem.code));
                     }
-                    return Err(ClientError::Unreachable { tried });
+                    return Err(ClientError::Unreachable { tried, cause });
                 }
                 // The nodes that did not confirm the write may come back.
                 Err(ClientError::TooFew { .. }) if Instant::now() + TOO_FEW_PAUSE < deadline => {
@@ -596,7 +597,7 @@ impl Client {
         deadline: Instant,
         is_in_doubt: &mut bool,
     ) -> Result<RequestRound, ClientError> {
-        let mut tried = Vec::new();
+        let (mut tried, mut cause) = (Vec::new(), UnreachableCause::default());
         let (mut unserved, mut taken) = (None, 0);
         let confirmations = match request.method {
             Method::GET => 1,
@@ -633,16 +634,16 @@ impl Client {
                 Err(undone) if undone.sent && request.repeat == Repeat::Harmful => {
                     return Err(ClientError::Unknown { endpoint: endpoint.text.clone(), reason: undone.reason });
                 }
-                Err(undone) if undone.sent && request.method != Method::GET => {
-                    *is_in_doubt = true;
-                    tried.push((endpoint.text.clone(), format!("{}; it {MAY_HAVE_RECEIVED}", undone.reason)));
+                Err(undone) => {
+                    *is_in_doubt |= undone.sent && request.method != Method::GET;
+                    cause = cause.max(undone.cause);
+                    tried.push((endpoint.text.clone(), undone.reason));
                 }
-                Err(undone) => tried.push((endpoint.text.clone(), undone.reason)),
             }
         }
         // If a node answered that it cannot serve yet, return that, since the request may be sent again later.
         unserved.ok_or(match taken {
-            0 => ClientError::Unreachable { tried },
+            0 => ClientError::Unreachable { tried, cause },
             _ => ClientError::TooFew { tried },
         })
     }
@@ -762,11 +763,12 @@ struct ExchangeError {
     reason: String,
     /// Whether the node may have seen the request.
     sent: bool,
+    cause: UnreachableCause,
 }
 
 impl From<reqwest::Error> for ExchangeError {
     fn from(error: reqwest::Error) -> Self {
-        Self { reason: reason_of(&error), sent: !error.is_connect() }
+        Self { reason: reason_of(&error), sent: !error.is_connect(), cause: UnreachableCause::of(&error) }
     }
 }
 
@@ -775,7 +777,8 @@ async fn timeout<T>(
     limit: Duration,
     exchange: impl Future<Output = Result<T, ExchangeError>>,
 ) -> Result<T, ExchangeError> {
-    let late = |_| ExchangeError { reason: format!("no answer in {limit:.1?}"), sent: true };
+    let late =
+        |_| ExchangeError { reason: format!("no answer in {limit:.1?}"), sent: true, cause: UnreachableCause::Network };
     tokio::time::timeout(limit, exchange).await.map_err(late)?
 }
 
@@ -784,6 +787,7 @@ async fn read_whole(response: reqwest::Response) -> Result<Bytes, ExchangeError>
     let body = read_within(response, ANSWER_BYTES_MAX).await?;
     body.ok_or_else(|| ExchangeError {
         reason: format!("the answer has more than {ANSWER_BYTES_MAX} bytes"),
+        cause: UnreachableCause::Network,
         sent: true,
     })
 }

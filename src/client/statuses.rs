@@ -12,7 +12,7 @@ use futures::stream::FuturesUnordered;
 use tokio::time::{Instant, timeout_at};
 
 use crate::answer::Answer;
-use crate::error::ClientError;
+use crate::error::{ClientError, UnreachableCause};
 use crate::nodes::Client;
 
 /// The time that the other endpoints get after one has named a leader.
@@ -83,6 +83,10 @@ impl EndpointStatuses {
         self.0.iter().map(|answer| &answer.value)
     }
 
+    pub fn by_endpoint(&self) -> impl Iterator<Item = (&str, &ClusterStatus)> {
+        self.0.iter().map(|answer| (answer.raw.endpoint.as_str(), &answer.value))
+    }
+
     /// Returns the answer of the first endpoint that knows the newest leader.
     pub fn first_current(&self) -> &Answer<ClusterStatus> {
         self.best(|_| false)
@@ -126,12 +130,15 @@ impl Client {
 
 /// The answer of a node says more than the silence of others.
 fn combined(errors: Vec<ClientError>) -> ClientError {
-    let mut all = Vec::new();
+    let (mut all, mut last) = (Vec::new(), UnreachableCause::default());
     for error in errors {
         match error {
-            ClientError::Unreachable { tried } => all.extend(tried),
+            ClientError::Unreachable { tried, cause } => {
+                all.extend(tried);
+                last = last.max(cause);
+            }
             answer => return answer,
         }
     }
-    ClientError::Unreachable { tried: all }
+    ClientError::Unreachable { tried: all, cause: last }
 }

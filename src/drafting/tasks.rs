@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use aegis_drafts::Delta;
 use tokio::sync::mpsc;
-use tokio::task::JoinSet;
+use tokio::task::{JoinError, JoinSet};
 use tokio::time::{MissedTickBehavior, interval, sleep};
 
 use crate::error::DraftingError;
@@ -48,7 +48,11 @@ impl Drafting {
                 _ = refresh.tick() => None,
             };
             let peers = self.cluster.peers();
-            while links.try_join_next().is_some() {}
+            while let Some(ended) = links.try_join_next() {
+                if let Err(Ok(panic)) = ended.map_err(JoinError::try_into_panic) {
+                    std::panic::resume_unwind(panic);
+                }
+            }
             queues.retain(|peer, queue: &mut mpsc::Sender<_>| peers.contains(peer) && !queue.is_closed());
             for peer in peers {
                 queues.entry(peer).or_insert_with(|| {

@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_config::Config;
 use aegis_files::{secret, text};
 use aegis_http::Security;
@@ -106,7 +106,7 @@ impl ApiCertificate {
                 format_time(*validity.end()),
                 self.certificate.display()
             );
-            Alarm::new("certificate_ends", problem).with_remedy(format!(
+            Alarm::new(Condition::CertificateEnds, problem).with_remedy(format!(
                 "renew it with {}, or find out why the program that renews it has not done so",
                 RemedyCommand::Renew { id: node }
             ))
@@ -126,7 +126,7 @@ impl ApiCertificate {
                 "clients refuse this node at {address}, since {} is for other hosts",
                 self.certificate.display()
             );
-            Alarm::new("certificate_name", problem)
+            Alarm::new(Condition::CertificateName, problem)
                 .with_remedy(format!("renew it with {}", RemedyCommand::RenewFor { id: node, host }))
         })
     }

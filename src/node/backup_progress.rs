@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use aegis_answers::Condition;
 use aegis_answers::Time;
 use aegis_answers::cluster::BackupStatus;
 use aegis_answers::node::Alarm;
@@ -113,7 +114,7 @@ impl BackupProgress {
         let lag_s = self.status()?.lag_s.filter(|lag_s| followed_s.min(*lag_s) > LAG_S_MAX)?;
         let problem = format!("the loss of all machines would cost the writes of the last {lag_s} s");
         let remedy = "start the follower of the backups, or read its messages. To do without it, save a backup instead";
-        Some(Alarm::new("backup_behind", problem).with_remedy(remedy))
+        Some(Alarm::new(Condition::BackupBehind, problem).with_remedy(remedy))
     }
 
     fn show(&self) {

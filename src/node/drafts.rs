@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_drafting::{CallFailure, DraftCluster, Drafting, DraftingError, FOLDER};
 use aegis_ledger::{Archive, LedgerTime, LogIndex};
@@ -58,11 +59,11 @@ pub(super) fn alarms(drafting: &Drafting) -> Vec<Alarm> {
             "node {node} has lacked changes of drafts, comments or shared state for more than a minute ({reason})"
         );
         let remedy = "start that node, or repair its network or disk; it then catches up by itself";
-        Alarm::new("drafts_differ", problem).with_remedy(remedy)
+        Alarm::new(Condition::DraftsDiffer, problem).with_remedy(remedy)
     });
     let failing = health.failure.map(|error| {
         let remedy = "check the free space, and the folder `drafts` in the data folder; the node keeps trying";
-        Alarm::new("drafts_not_saved", error.to_string()).with_remedy(remedy)
+        Alarm::new(Condition::DraftsNotSaved, error.to_string()).with_remedy(remedy)
     });
     differing.chain(failing).collect()
 }

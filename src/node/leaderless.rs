@@ -8,6 +8,7 @@ use aegis_raft::{Leaderless, RaftStatus};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
+pub(super) const REMOVED: &str = "this node was removed from the cluster";
 const MEANWHILE: &str = "Meanwhile this node accepts no writes, and answers only stale reads.";
 
 /// Returns the leader, or a message for operators if there is none.
@@ -28,6 +29,9 @@ pub(crate) fn left_raft(unreadable: u64) -> String {
 /// Returns a text like "No leader since 13:27 UTC. Of 3 voters only node 1 answers: bring back node 2 or 3." It also says
 /// what still works.
 pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
+    if leaderless.is_removed {
+        return REMOVED.to_owned();
+    }
     let since = clock_time(leaderless.since_ms, now);
     let Leaderless { answering, silent, .. } = leaderless;
     let voters = answering.len() + silent.len();

@@ -27,6 +27,7 @@ mod leaderless;
 mod machine;
 pub mod observe;
 mod outside;
+mod panics;
 mod preparer;
 mod process;
 mod received;

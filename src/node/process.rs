@@ -66,14 +66,12 @@ pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()>
 }
 
 fn start_logs(config: &Config) -> Result<()> {
-    // openraft logs every step of an election at `info`. This binary itself logs what operators
-    // need to know.
     let level = match config.log.level {
-        LogLevel::Error => "error",
-        LogLevel::Warn => "warn,openraft=error",
-        LogLevel::Info => "info,openraft=error",
-        LogLevel::Debug => "debug,openraft=info",
-        LogLevel::Trace => "trace",
+        LogLevel::Error => tracing::Level::ERROR,
+        LogLevel::Warn => tracing::Level::WARN,
+        LogLevel::Info => tracing::Level::INFO,
+        LogLevel::Debug => tracing::Level::DEBUG,
+        LogLevel::Trace => tracing::Level::TRACE,
     };
     let format = match config.log.format {
         LogFormat::Text => LineFormat::Text,

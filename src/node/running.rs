@@ -1,7 +1,7 @@
 //! A running node, and the order in which its parts stop.
 //!
 //! A graceful stop hands leadership over while the node still serves clients, then finishes open requests, and at last
-//! stops Raft and closes the disk. If Raft or the disk fails, the process ends instead.
+//! stops Raft and closes the disk. If Raft, the disk or a task fails, the process ends instead.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -55,6 +55,7 @@ impl Node {
             error = self.successions.ended() => error,
             reason = self.raft.failed() => anyhow!("Raft failed: {reason}"),
             error = self.seats.failed() => error,
+            error = self.tasks.failed() => anyhow!("a task of the node failed: {error}"),
             listener = self.client_servers.ended() => stopped(listener),
             () = self.peer_listener.ended() => stopped("peers"),
         }

@@ -27,7 +27,7 @@ use super::setup::NodeSetup;
 use super::tasks::BackgroundTasks;
 use crate::cluster::control::ClusterControl;
 use crate::disk::data_folder::{check_store, disk_encryption, open_store};
-use crate::observe::metrics::Sources;
+use crate::observe::metrics::{Sources, watch_findings};
 use crate::observe::readings::OwnReading;
 use crate::observe::targets;
 use crate::observe::traces::Traces;
@@ -75,8 +75,9 @@ pub async fn start(
     }));
     let client_servers = ClientServers::start(&setup, backend.clone(), fronts, edge).await?;
 
-    let sampled = sources(&setup, &replica, backend, alarms);
+    let sampled = sources(&setup, &replica, Arc::clone(&backend), alarms);
     let mut tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled, edge);
+    tasks.spawn_on(edge, watch_findings(Arc::clone(&replica.raft), backend));
     tasks.spawn(old_data.compare(
         Arc::clone(config),
         Arc::clone(&setup.genesis),

@@ -8,7 +8,7 @@ use aegis_peers::NodeId;
 use aegis_raft::MemberAddresses;
 use anyhow::{Context, Result};
 use tokio::runtime::Handle;
-use tokio::task::JoinHandle;
+use tokio::task::{JoinError, JoinSet};
 use tokio_util::sync::CancellationToken;
 
 use super::alarms::SetBackNodes;
@@ -24,7 +24,7 @@ use crate::observe::metrics::{self, Sources};
 
 #[derive(Default)]
 pub(super) struct BackgroundTasks {
-    tasks: Vec<JoinHandle<()>>,
+    tasks: JoinSet<()>,
     stop: CancellationToken,
 }
 
@@ -44,20 +44,33 @@ impl BackgroundTasks {
         tasks.clean_files(setup, replica);
         tasks.spawn(Arc::clone(&replica.backups).run());
         tasks.spawn(lost_files::watch(replica.store.clone()));
-        tasks.replicate_drafts(replica, edge);
+        tasks.spawn_on(edge, Arc::clone(&replica.drafting).run());
         tasks.spawn(Arc::clone(&setup.api_certificate).follow_files());
         tasks.spawn(metrics::watch(sampled));
         tasks.spawn(metrics::follow_reputations(Arc::clone(&replica.raft), replica.progress.reputations.clone()));
         tasks
     }
 
-    /// Cancels the tasks, and waits until they have ended.
-    pub(super) async fn stop(self) -> Result<()> {
-        self.stop.cancel();
-        for task in self.tasks {
-            task.await.context("a task of the node failed")?;
+    /// Completes when a task has panicked.
+    pub(super) async fn failed(&mut self) -> JoinError {
+        match self.first_failure().await {
+            Some(error) => error,
+            None => std::future::pending().await,
         }
-        Ok(())
+    }
+
+    /// Cancels the tasks, and waits until they have ended.
+    pub(super) async fn stop(mut self) -> Result<()> {
+        self.stop.cancel();
+        self.first_failure().await.map_or(Ok(()), Err).context("a task of the node failed")
+    }
+
+    async fn first_failure(&mut self) -> Option<JoinError> {
+        loop {
+            if let Err(error) = self.tasks.join_next().await? {
+                return Some(error);
+            }
+        }
     }
 
     fn manage_cluster(
@@ -86,7 +99,7 @@ impl BackgroundTasks {
     fn compare_tables(&mut self, setup: &NodeSetup, replica: &LedgerReplica) {
         // Hashing runs on a blocking thread, which it must stop itself.
         let hashing = Arc::clone(&replica.comparisons).hash(self.stop.clone());
-        self.tasks.push(tokio::spawn(hashing));
+        self.tasks.spawn(hashing);
         let reviewer = Reviewer {
             comparisons: Arc::clone(&replica.comparisons),
             raft: Arc::clone(&replica.raft),
@@ -115,10 +128,10 @@ impl BackgroundTasks {
         self.spawn(cleaner.run());
     }
 
-    /// Drafts use the runtime of the clients, so that they cannot delay Raft.
-    fn replicate_drafts(&mut self, replica: &LedgerReplica, edge: &Handle) {
+    /// Runs `work` on the runtime of the clients, so that it cannot delay Raft.
+    pub(super) fn spawn_on(&mut self, edge: &Handle, work: impl Future<Output = ()> + Send + 'static) {
         let _edge = edge.enter();
-        self.spawn(Arc::clone(&replica.drafting).run());
+        self.spawn(work);
     }
 
     /// Starts `work` once the cluster's level is served, so that it writes nothing under older rules.
@@ -134,11 +147,26 @@ impl BackgroundTasks {
     /// Runs `work` until it ends or the node stops.
     pub(super) fn spawn(&mut self, work: impl Future<Output = ()> + Send + 'static) {
         let stop = self.stop.clone();
-        self.tasks.push(tokio::spawn(async move {
+        self.tasks.spawn(async move {
             tokio::select! {
                 () = stop.cancelled() => {}
                 () = work => {}
             }
-        }));
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn only_a_panic_is_a_failure() {
+        let mut tasks = BackgroundTasks::default();
+        tasks.spawn(async {});
+        tasks.spawn(std::future::pending());
+        tasks.spawn(async { panic!("planted") });
+        assert!(tasks.failed().await.to_string().contains("planted"));
+        tasks.stop().await.unwrap();
     }
 }

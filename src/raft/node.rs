@@ -17,7 +17,7 @@ use openraft::RaftLogReader as _;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{Fatal, RaftError};
 use tokio::sync::watch;
-use tokio::task::JoinSet;
+use tokio::task::{JoinError, JoinSet};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
@@ -223,6 +223,7 @@ impl RaftNode {
         let (commit, confirmed_commit) = watch::channel(None);
         let leader_check = LeaderCheck {
             lease: settings.election_timeout_max,
+            roster: Arc::clone(&roster),
             commit,
             leader_access: leader_access.clone(),
             barriers: barriers.clone(),
@@ -596,6 +597,22 @@ impl RaftNode {
     /// Completes when a failure has stopped the node. The process must then exit with an error. Never completes if the
     /// node is shut down normally.
     pub async fn failed(&self) -> String {
+        tokio::select! {
+            reason = self.core_failed() => reason,
+            Some(Some(error)) = self.stop.run_until_cancelled(self.first_panic()) => format!("a task failed: {error}"),
+        }
+    }
+
+    async fn first_panic(&self) -> Option<JoinError> {
+        let mut tasks = self.tasks.lock().await;
+        loop {
+            if let Err(error) = tasks.join_next().await? {
+                return Some(error);
+            }
+        }
+    }
+
+    async fn core_failed(&self) -> String {
         // These metrics change only when the term or the members change. Their channel closes when the core stops.
         let mut server = self.core.server_metrics();
         while server.changed().await.is_ok() {}

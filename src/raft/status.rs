@@ -170,6 +170,8 @@ pub struct Leaderless {
     pub answering: BTreeSet<NodeId>,
     /// The voters that do not answer this node.
     pub silent: BTreeSet<NodeId>,
+    /// Whether the voters do not follow this node any more, because it was removed. They may well have a leader.
+    pub is_removed: bool,
     /// The same time as `since_ms`, on the monotonic clock.
     pub(crate) lost_at: Instant,
 }
@@ -177,7 +179,7 @@ pub struct Leaderless {
 impl Leaderless {
     /// Describes a cluster that has just lost its leader.
     pub fn new(since_ms: u64, answering: BTreeSet<NodeId>, silent: BTreeSet<NodeId>) -> Self {
-        Self { since_ms, answering, silent, lost_at: Instant::now() }
+        Self { since_ms, answering, silent, is_removed: false, lost_at: Instant::now() }
     }
 
     /// Replaces the member states from Raft, which are out of date because the last leader reported them.

@@ -153,6 +153,26 @@ groups:
           description: "`aegis status` shows what is wrong and what to do."
           runbook: "docs/monitoring.md#aegisalarm"
 
+      - alert: AegisUnhealthy
+        expr: max by (job, cluster, code) (aegis_finding) == 1 unless on (job, cluster, code) aegis_alarm == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: the doctor finds {{ $labels.code }}"
+          description: "`aegis doctor` shows what is wrong and what to do."
+          runbook: "docs/monitoring.md#aegisunhealthy"
+
+      - alert: AegisMemberNotScraped
+        expr: max by (job, cluster) (aegis_members) - count by (job, cluster) (up) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.cluster $labels.job }}: Prometheus does not scrape {{ $value | printf \"%.0f\" }} of the nodes"
+          description: "No alert can fire for these nodes. `aegis status` lists all nodes; add the missing ones to the job's targets."
+          runbook: "docs/monitoring.md#aegismembernotscraped"
+
   - name: aegis-writes
     rules:
       - alert: AegisProposalsFailing

@@ -15,7 +15,7 @@ use aegis_ledger::{
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
-use crate::backend::{Consistency, Contradiction, NodeNumber, SeatStanding};
+use crate::backend::{Backend, Consistency, Contradiction, LedgerView, NodeNumber, SeatStanding};
 use crate::checkpoint::PublishedCheckpoint;
 use crate::problem::{NO_COMMITTEE, Problem};
 use crate::server::call::Call;
@@ -62,7 +62,14 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let epoch = parameters.take_parsed("epoch", "the number of an epoch", |text| text.parse::<u64>().ok())?;
     // Changes of the committee are decided in the space `default`, but all spaces need their certificates.
     let view = call.read_unfiltered(parameters.finish()?).await?;
-    let backend = call.backend();
+    Ok(Reply::json(&describe_committee(&**call.backend(), &view, epoch)?).at(view.index))
+}
+
+pub(crate) fn describe_committee(
+    backend: &dyn Backend,
+    view: &LedgerView,
+    epoch: Option<u64>,
+) -> Result<CommitteeOverview, Problem> {
     let (archive, genesis) = (&*view.archive, backend.genesis());
     let newest = query::newest_committee(archive, genesis)?.ok_or_else(Problem::no_committee)?;
     let is_newest = epoch.is_none_or(|epoch| epoch == newest.epoch);
@@ -91,7 +98,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     let mut body = overview(record, committee.seats(), standing.as_ref(), &seated);
     (body.certificate, body.seats_max) = (certificate, Some(seats_max));
     body.joint_keys = joint_keys.filter(|_| is_newest);
-    Ok(Reply::json(&body).at(view.index))
+    Ok(body)
 }
 
 fn overview(

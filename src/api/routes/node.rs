@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use aegis_answers::Time;
 use aegis_answers::agents::Deciders;
-use aegis_answers::cluster::{LevelStatus, NodeSettings};
+use aegis_answers::cluster::{LevelStatus, LogLevel, NodeLog, NodeSettings};
 use aegis_answers::committee::CommitteeStatus;
 use aegis_answers::node::{Activity, ClusterReadings, ClusterStatus, HealthPart, NodeHealth};
 use aegis_crypto::SeatNo;
@@ -15,7 +15,7 @@ use bytes::Bytes;
 use http::StatusCode;
 use tokio::time::timeout;
 
-use crate::backend::Consistency;
+use crate::backend::{Backend, Consistency, LedgerView};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
@@ -24,8 +24,8 @@ use crate::service::clock;
 /// How long to wait for the leader's view of the members. Only the leader knows their progress.
 const LEADER_TIMEOUT: Duration = Duration::from_millis(500);
 
-fn silent_seats(call: &Call, seats: &[SeatRecord]) -> Vec<SeatName> {
-    let held: BTreeSet<_> = call.backend().seats_by_node().into_iter().map(|(_, seat)| seat).collect();
+fn silent_seats(backend: &dyn Backend, seats: &[SeatRecord]) -> Vec<SeatName> {
+    let held: BTreeSet<_> = backend.seats_by_node().into_iter().map(|(_, seat)| seat).collect();
     let silent = (0..).map(SeatNo).zip(seats).filter(|(seat, _)| !held.contains(seat));
     silent.map(|(_, seat)| seat.name.clone()).collect()
 }
@@ -45,8 +45,13 @@ fn silent_seats(call: &Call, seats: &[SeatRecord]) -> Vec<SeatName> {
 pub(crate) async fn status(call: &Call) -> HandlerResult {
     let consistency = call.query()?.finish_or(Consistency::Stale)?;
     let view = call.read(consistency).await?;
+    let public_url = call.edge.settings.public_url.clone();
+    let body = ClusterStatus { public_url, ..describe_status(&**call.backend(), &view).await? };
+    Ok(Reply::json(&body).at(view.index))
+}
+
+pub(crate) async fn describe_status(backend: &dyn Backend, view: &LedgerView) -> Result<ClusterStatus, Problem> {
     let core = query::core(&*view.archive)?;
-    let backend = call.backend();
     let genesis = backend.genesis();
     let committee = query::newest_committee(&*view.archive, genesis)?;
     let certified_from = query::certified_from(&*view.archive, genesis)?;
@@ -55,7 +60,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
     let committee = committee.map(|record| {
         let standing = backend.seat().filter(|standing| standing.epoch == record.epoch);
         CommitteeStatus {
-            silent_seats: silent_seats(call, &record.seats),
+            silent_seats: silent_seats(backend, &record.seats),
             seats: Some(record.seats.len()),
             epoch: record.epoch,
             view: standing.as_ref().map(|standing| standing.view),
@@ -75,13 +80,13 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         status.members = members;
     }
     let statuses = Status::ALL.map(|status| status.as_str().to_owned());
-    let body = ClusterStatus {
+    Ok(ClusterStatus {
         cluster_id: genesis.cluster_id(),
         cluster_name: genesis.name().to_owned(),
         incarnation: status.incarnation,
         succession: status.succession,
         authority_keys: status.authority_keys,
-        public_url: call.edge.settings.public_url.clone(),
+        public_url: None,
         node_id: status.id,
         node_name: status.name,
         role: status.role.into(),
@@ -111,8 +116,7 @@ pub(crate) async fn status(call: &Call) -> HandlerResult {
         backup: status.backup,
         has_drafts: backend.drafting().is_used(),
         restore_is_pending: core.incarnation != status.incarnation,
-    };
-    Ok(Reply::json(&body).at(view.index))
+    })
 }
 
 /// Read the health of all nodes
@@ -169,6 +173,32 @@ pub(crate) async fn settings(call: &Call) -> HandlerResult {
     let member = parameters.member()?;
     parameters.finish()?;
     Ok(Reply::json(&call.backend().settings(member).await?))
+}
+
+/// Read the recent log lines of a node
+///
+/// A node keeps its last lines in memory. A request with the level `debug` makes it write such lines there for the next
+/// five seconds, without changing its own log. To follow a log, repeat the request with the `next` of the last answer.
+#[utoipa::path(
+    get,
+    path = aegis_answers::cluster::LOG_LINES.template(),
+    operation_id = "read_log_lines",
+    tag = "cluster",
+    params(
+        super::parameters::MemberParameter,
+        ("level" = Option<LogLevel>, Query, description = "The least severe level that is wanted; by default `info`"),
+        ("from" = Option<u64>, Query, description = "The number of the first line. 0 asks for all lines that the node has; without it, the answer has none."),
+    ),
+    responses((status = 200, description = "The lines", body = NodeLog)),
+    security(("token" = [])),
+)]
+pub(crate) async fn log_lines(call: &Call) -> HandlerResult {
+    let mut parameters = call.query()?;
+    let member = parameters.member()?;
+    let level = parameters.take_parsed("level", "error, warn, info or debug", LogLevel::from_word)?;
+    let from = parameters.take_parsed("from", "the number of a line", |text| text.parse().ok())?;
+    parameters.finish()?;
+    Ok(Reply::json(&call.backend().log_lines(member, level.unwrap_or(LogLevel::Info), from).await?))
 }
 
 /// Read the genesis document
@@ -233,7 +263,7 @@ async fn seat_check(call: &Call) -> Result<Option<HealthPart>, Problem> {
     let committee = query::newest_committee(&*view.archive, call.backend().genesis())?;
     Ok(committee.map(|record| {
         let has_seat = call.backend().seat().is_some_and(|seat| seat.epoch == record.epoch);
-        let (ok, detail) = match (has_seat, silent_seats(call, &record.seats).is_empty()) {
+        let (ok, detail) = match (has_seat, silent_seats(&**call.backend(), &record.seats).is_empty()) {
             (true, _) => (true, "this node has a seat"),
             (false, true) => (true, "other nodes have all seats"),
             (false, false) => (false, "a seat is silent, and this node has none"),

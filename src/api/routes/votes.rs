@@ -73,7 +73,9 @@ pub(crate) async fn cast(call: &Call) -> HandlerResult {
     let request: VoteRequest<'_> = call.json()?;
     let ballot = check(request, call.backend().genesis().cluster_id())?;
     let is_terse = is_terse(&ballot);
-    let (index, receipt) = call.service().cast(&call.identity, ballot).await?;
+    let signed = Arc::clone(&ballot.signed);
+    let cast = call.service().cast(&call.identity, ballot).await;
+    let (index, receipt) = cast.inspect_err(|problem| log_refusal(&signed, problem))?;
     let status = if receipt.repeated { StatusCode::OK } else { StatusCode::CREATED };
     let recorded = VoteRecorded { warning: warning(call, is_terse, &receipt).await, ..VoteRecorded::from(&receipt) };
     Ok(Reply::json(&recorded).status(status).at(index))
@@ -90,17 +92,30 @@ async fn warning(call: &Call, is_terse: bool, receipt: &CastReceipt) -> Option<S
 
 /// Does all checks of a ballot that need no state of the cluster.
 fn check(request: VoteRequest<'_>, cluster_id: Digest) -> Result<ReceivedBallot, Problem> {
+    let signed = SignedBallot::parse(&request.signature)?;
+    check_fields(&request, &signed, cluster_id).inspect_err(|problem| log_refusal(&signed, problem))?;
+    Ok(ReceivedBallot { signed: Arc::new(signed), justification: request.justification.map(Cow::into_owned) })
+}
+
+fn check_fields(request: &VoteRequest<'_>, signed: &SignedBallot, cluster_id: Digest) -> Result<(), Problem> {
     let justification_len = request.justification.as_ref().map_or(0, |text| text.len());
     if justification_len > TEXT_BYTES_MAX {
         return Err(Problem::justification_too_long(justification_len, TEXT_BYTES_MAX));
     }
-    let signed = SignedBallot::parse(&request.signature)?;
     let ballot = signed.ballot();
     if ballot.cluster_id != cluster_id {
         return Err(Refusal::mismatch("aud", ballot.cluster_id, cluster_id).into());
     }
-    request.check_agreement(ballot)?;
-    Ok(ReceivedBallot { signed: Arc::new(signed), justification: request.justification.map(Cow::into_owned) })
+    request.check_agreement(ballot)
+}
+
+/// The voter is the one whom the ballot names, whoever has signed it. The problem's detail could quote a hidden answer.
+fn log_refusal(signed: &SignedBallot, problem: &Problem) {
+    let ballot = signed.ballot();
+    tracing::info!(
+        target: "aegis::http", code = problem.code().as_str(), reason = problem.reason(),
+        proposal = %ballot.proposal, voter = %ballot.voter, "ballot refused"
+    );
 }
 
 /// Cast up to 256 votes
@@ -120,9 +135,13 @@ pub(crate) async fn cast_batch(call: &Call) -> HandlerResult {
     let parsed = tokio::task::spawn_blocking(move || parse_batch(&body, cluster_id));
     let ballots = parsed.await.map_err(Problem::task_failed)??;
     let are_terse = Vec::from_iter(ballots.iter().map(|it| it.as_ref().is_ok_and(is_terse)));
+    let signed = Vec::from_iter(ballots.iter().map(|it| Some(Arc::clone(&it.as_ref().ok()?.signed))));
     let (index, receipts) = call.service().cast_all(&call.identity, ballots).await?;
     let mut results = Vec::with_capacity(receipts.len());
-    for (receipt, is_terse) in receipts.into_iter().zip(are_terse) {
+    for ((receipt, is_terse), signed) in receipts.into_iter().zip(are_terse).zip(signed) {
+        if let (Err(problem), Some(signed)) = (&receipt, signed) {
+            log_refusal(&signed, problem);
+        }
         results.push(match receipt {
             Ok(receipt) => Ok(VoteResult {
                 status: if receipt.repeated { 200 } else { 201 },

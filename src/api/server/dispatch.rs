@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
+use aegis_answers::cluster::LOG_LINES;
 use aegis_http::{Holder, RequestSource, body};
 use aegis_ledger::ProblemCode;
 use axum::body::Body;
@@ -71,6 +72,7 @@ pub(crate) async fn dispatch(
         method,
         operation: operation.as_deref(),
         status: reply.status,
+        refusal: reply.refusal,
         started,
         principal,
         client: source.client,
@@ -187,6 +189,7 @@ struct RequestLog<'a> {
     method: Method,
     operation: Option<&'a MeasuredRoute>,
     status: StatusCode,
+    refusal: Option<ProblemCode>,
     started: Instant,
     principal: Option<Holder>,
     client: IpAddr,
@@ -216,6 +219,7 @@ impl RequestLog<'_> {
                     method = %self.method,
                     route,
                     status,
+                    code = self.refusal.map(ProblemCode::as_str),
                     duration_us = u64::try_from(took.as_micros()).unwrap_or(u64::MAX),
                     principal = %PrincipalOrDash(self.principal.as_ref()),
                     client = %self.client,
@@ -224,7 +228,10 @@ impl RequestLog<'_> {
                 )
             };
         }
-        if PROBES.contains(&route) && self.status.is_success() {
+        if route == LOG_LINES.template() && self.status.is_success() {
+            // Whoever follows the logs would otherwise mostly read about that.
+            log!(trace);
+        } else if PROBES.contains(&route) && self.status.is_success() {
             log!(debug);
         } else {
             log!(info);

@@ -8,7 +8,7 @@ use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::{ProblemDocument, Text, Time};
 use aegis_http::HttpRefusal;
-use aegis_ledger::{LogIndex, Receipt};
+use aegis_ledger::{LogIndex, ProblemCode, Receipt};
 use bytes::Bytes;
 use futures::Stream as _;
 use futures::stream::BoxStream;
@@ -31,6 +31,8 @@ pub struct Reply {
     pub(crate) headers: Vec<(HeaderName, HeaderValue)>,
     pub(crate) content_type: Option<HeaderValue>,
     pub(crate) body: Body,
+    /// The code of the problem, for the log.
+    pub(crate) refusal: Option<ProblemCode>,
 }
 
 impl Reply {
@@ -62,6 +64,7 @@ impl Reply {
             headers: Vec::new(),
             content_type: Some(HeaderValue::from_static(content_type)),
             body: Body::Full(body.into()),
+            refusal: None,
         }
     }
 
@@ -73,6 +76,7 @@ impl Reply {
             headers: Vec::new(),
             content_type: None,
             body: Body::Full(Bytes::new()),
+            refusal: None,
         }
     }
 
@@ -110,6 +114,7 @@ impl Reply {
         let mut reply = Self::bytes("application/problem+json", problem.to_json());
         reply.status = problem.status();
         reply.index = problem.index();
+        reply.refusal = Some(problem.code());
         reply.headers.extend(problem.header().cloned());
         reply
     }

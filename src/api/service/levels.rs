@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_ledger::{Level, ProblemCode, query};
 
 use super::Service;
@@ -23,7 +23,7 @@ pub fn level_alarm(level: Level) -> Option<Alarm> {
         let remedy = format!(
             "if the leader runs an earlier version, run {release}, and then {raise} until the level is {oldest}"
         );
-        Alarm::new("level_not_served", problem).with_remedy(remedy)
+        Alarm::new(Condition::LevelNotServed, problem).with_remedy(remedy)
     })
 }
 

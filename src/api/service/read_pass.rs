@@ -5,6 +5,7 @@ use std::fmt::Display;
 
 use aegis_crypto::claims::ReadPassClaims;
 use aegis_crypto::{Digest, Jws, Kid, Typ};
+use aegis_explain::ProblemReason;
 use aegis_ledger::{AgentId, Archive, ReadAccess, RowGroup, RowVersion, STATEMENT_BYTES_MAX, Table, query};
 
 use super::{Service, wall_clock};
@@ -139,8 +140,9 @@ impl Service {
             self.verified_passes.insert(digest, ());
         }
         if record.standing.is_final() {
-            // Only the holder of the key gets this far. `pass.js` looks for these words.
-            return Err(invalid(typ, "its key belongs to a former member"));
+            // Only the holder of the key gets this far.
+            let problem = invalid(typ, "its key belongs to a former member");
+            return Err(problem.with_reason(ProblemReason::member_removed(&agent)));
         }
         Ok(ReadPass { read_access: self.read_access_of(&agent, archive)?, agent, kid, origin, seconds_left })
     }

@@ -2,7 +2,7 @@
 
 use aegis_answers::cluster::LevelUnknown;
 use aegis_answers::{ItemRefused, ProblemDocument};
-use aegis_client::{ClientError, CommandKeyError, ProposingError, TrustError};
+use aegis_client::{ClientError, CommandKeyError, ProposingError, TrustError, UnreachableCause};
 use jiff::Timestamp;
 use serde_json::json;
 
@@ -67,7 +67,7 @@ impl Failure {
                      shows which nodes work",
                 ),
             ),
-            ClientError::Unreachable { tried } => (Exit::Unreachable, Some(how_to_reach(tried))),
+            ClientError::Unreachable { cause, .. } => (Exit::Unreachable, Some(how_to_reach(*cause))),
             ClientError::Unserved { problem, .. } => (
                 Exit::Unreachable,
                 match problem.code.as_str() {
@@ -157,18 +157,20 @@ fn clock(problem: &ProblemDocument, now: Timestamp) -> Option<String> {
 }
 
 /// Advice for the case that no node could be reached.
-fn how_to_reach(tried: &[(String, String)]) -> &'static str {
-    let says = |words| tried.iter().any(|(_, reason)| reason.contains(words));
-    if says("not valid for name") {
-        "the node's certificate is for another name or address: use that one in --endpoint, or make a certificate for \
-         this one with `aegis init --renew ID --host HOST`"
-    } else if says("certificate expired") || says("certificate not valid yet") {
-        "check this machine's clock; if it is right, make a new certificate for the node with `aegis init --renew ID`"
-    } else if says("certificate") {
-        "name the authority that signed the nodes' certificates with --ca-file or AEGIS_CA_FILE: the file ca.pem that \
-         `aegis init` created"
-    } else {
-        "check that a node is running, and name the nodes with --endpoint or AEGIS_ENDPOINT"
+const fn how_to_reach(cause: UnreachableCause) -> &'static str {
+    match cause {
+        UnreachableCause::CertificateName => {
+            "the node's certificate is for another name or address: use that one in --endpoint, or make a certificate for \
+             this one with `aegis init --renew ID --host HOST`"
+        }
+        UnreachableCause::CertificateTime => {
+            "check this machine's clock; if it is right, make a new certificate for the node with `aegis init --renew ID`"
+        }
+        UnreachableCause::UntrustedCertificate => {
+            "name the authority that signed the nodes' certificates with --ca-file or AEGIS_CA_FILE: the file ca.pem that \
+             `aegis init` created"
+        }
+        _ => "check that a node is running, and name the nodes with --endpoint or AEGIS_ENDPOINT",
     }
 }
 
@@ -198,25 +200,14 @@ mod tests {
 
     #[test]
     fn the_advice_depends_on_why_no_node_was_reached() {
-        for (reason, advice) in [
-            (
-                "invalid peer certificate: certificate not valid for name \"10.0.1.2\"",
-                "aegis init --renew ID --host HOST",
-            ),
-            (
-                "invalid peer certificate: certificate expired: verification time 1799027476 (UNIX)",
-                "`aegis init --renew ID`",
-            ),
-            (
-                "invalid peer certificate: certificate not valid yet: verification time 1799027476 (UNIX)",
-                "this machine's clock",
-            ),
-            ("invalid peer certificate: UnknownIssuer", "--ca-file"),
-            ("Connection refused", "--endpoint"),
-            ("it may have received the request", "may still take effect"),
+        for (cause, advice) in [
+            (UnreachableCause::CertificateName, "aegis init --renew ID --host HOST"),
+            (UnreachableCause::CertificateTime, "this machine's clock"),
+            (UnreachableCause::UntrustedCertificate, "--ca-file"),
+            (UnreachableCause::Network, "--endpoint"),
+            (UnreachableCause::LostAnswer, "may still take effect"),
         ] {
-            let tried = vec![("https://10.0.1.2:8003".to_owned(), reason.to_owned())];
-            let said = Failure::from(ClientError::Unreachable { tried }).to_string();
+            let said = Failure::from(ClientError::Unreachable { tried: Vec::new(), cause }).to_string();
             assert!(said.contains(advice), "{said}");
         }
     }
@@ -256,7 +247,7 @@ mod tests {
             (CommandKeyError::Missing { command: endpoint(), signers: endpoint() }.into(), Exit::Usage),
             (ClientError::UncheckedKey(Box::new(TrustError::ReplacedCommittee.into())), Exit::Negative),
             (ClientError::TooFewApprovers { need: 2, named: 1 }, Exit::Usage),
-            (ClientError::Unreachable { tried: Vec::new() }, Exit::Unreachable),
+            (ClientError::Unreachable { tried: Vec::new(), cause: UnreachableCause::Network }, Exit::Unreachable),
             (ClientError::Unserved { endpoint: endpoint(), problem }, Exit::Unreachable),
             (ClientError::Unknown { endpoint: endpoint(), reason: endpoint() }, Exit::Failed),
             (ClientError::Endpoint { text: endpoint(), reason: endpoint() }, Exit::Usage),

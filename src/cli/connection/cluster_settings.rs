@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::path::Path;
 
+use aegis_answers::Condition;
 use aegis_answers::cluster::{Hindrance, Member, NodeNumber, NodeSettings};
 use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
@@ -128,7 +129,7 @@ fn marks(status: &ClusterStatus) -> Vec<String> {
             .to_owned()
     });
 
-    let distrusted = status.alarms.iter().filter(|alarm| alarm.code == "distrusted_node");
+    let distrusted = status.alarms.iter().filter(|alarm| alarm.code == Condition::DistrustedNode);
     let distrusted = distrusted.map(|alarm| {
         let (node, problem) = (status.node_id, plain(alarm.problem()));
         format!("node {node} had reported: {problem}. Restored nodes accept every leader again.")

@@ -35,9 +35,7 @@ pub(crate) fn render(deciders: &Deciders) -> String {
     };
     let voting_min = deciders.voting_min.map_or_else(String::new, |least| format!(" (at least {least} must vote)"));
     let mut text = format!("deciders   {decides}{voting_min}\n");
-    if let Some(missing) = missing_deciders(deciders) {
-        writeln!(text, "WARNING    {}: {}", missing.problem, missing.remedy).expect("writing to a string cannot fail");
-    } else if deciders.decided_by == DecidedBy::Residents {
+    if !deciders.are_missing && deciders.decided_by == DecidedBy::Residents {
         text.push_str("           Administrators can name deciders: `aegis cluster name-deciders`\n");
     }
     if let Some(next) = &deciders.next {

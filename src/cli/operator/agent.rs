@@ -4,13 +4,16 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::agents::{self, Agent, AgentRegistered, AgentRegistration};
+use aegis_answers::votes::VoteEntry;
 use aegis_client::{Client, CommandSigner, NewAgent, RegistrationRequest, home, trusted};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
 use aegis_explain::time::parse_moment;
 use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
-use aegis_ledger::{ACT_LIST_MAX, AgentId, Category, Ordered, PowerSource, Ppb, Report, Standing, WEIGHT_MAX};
+use aegis_ledger::{
+    ACT_LIST_MAX, AgentId, Category, Ordered, PowerSource, Ppb, Report, SignedBallot, Standing, WEIGHT_MAX,
+};
 use aegis_offline::folder::REGISTRAR_KEY_FILE;
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value, json};
@@ -262,7 +265,11 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             confirm_touched(context, &client, id).await?;
             let (agent, kid) = (id.clone(), *kid);
             give(context, &client, by, EndKey { agent, kid }.into()).await?;
-            context.console.show(&json!({"agent_id": id, "kid": kid}), format_args!("Revoked the key {kid} of {id}."))
+            context
+                .console
+                .show(&json!({"agent_id": id, "kid": kid}), format_args!("Revoked the key {kid} of {id}."))?;
+            warn_of_counting_ballots(context, &client, id, &kid).await;
+            Ok(())
         }
         AgentCommand::Rename { id, name, by } => {
             let act = RenameAgent { agent: changed_agent(context, &client, id).await?, name: name.clone() };
@@ -334,6 +341,27 @@ async fn guests_of(client: &Client, host: &AgentId) -> Result<Vec<AgentId>, Fail
     let ids = present.map(|agent| agent.agent_id);
     let is_guest = |id: &AgentId| id != host && id.is_of(host);
     Ok(ids.filter(is_guest).collect())
+}
+
+/// The key is revoked by now, so a failure to read is only a warning too.
+async fn warn_of_counting_ballots(context: &mut Context<'_>, client: &Client, id: &AgentId, kid: &Kid) {
+    let open = match client.open_votes(id).await {
+        Ok(open) => open,
+        Err(error) => {
+            return context
+                .console
+                .warn(format_args!("ballots in open votes still count, but cannot be listed: {error}"));
+        }
+    };
+    // A hidden ballot does not show its key.
+    let has_other_key = |it: &VoteEntry| SignedBallot::parse(&it.signature).is_ok_and(|it| it.ballot().kid != *kid);
+    for ballot in open.into_iter().filter_map(|it| it.vote).filter(|it| !has_other_key(it)) {
+        context.console.warn(format_args!(
+            "{} still counts in the open vote {}. If it is not the ballot of {id}, let {id} vote again with another key, or \
+             cancel the proposal",
+            ballot.vote_id, ballot.proposal_id
+        ));
+    }
 }
 
 async fn request(context: &mut Context<'_>, client: &Client, args: &RequestArgs) -> Result<(), Failure> {

@@ -7,7 +7,7 @@ use aegis_answers::cluster::{AutopilotStatus, SilentVoter, Standby};
 use aegis_client::readings::first_status;
 use aegis_explain::new_node;
 
-use super::doctor::remedies::OperatorShell;
+use super::operator_shell::OperatorShell;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};

@@ -2,6 +2,7 @@
 
 pub(crate) mod compare;
 pub(crate) mod correct_time;
+pub(crate) mod logs;
 pub(crate) mod relocate;
 
 use std::time::Duration;
@@ -20,6 +21,7 @@ use crate::operator::status::render_level;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use correct_time::CorrectTimeArgs;
+use logs::LogsArgs;
 
 /// The pause between two requests for the current leader.
 const LEADER_POLL: Duration = Duration::from_millis(100);
@@ -73,6 +75,8 @@ pub(crate) enum ClusterCommand {
     },
     /// Check that all nodes have the same tables
     Compare,
+    /// Follow the logs of all nodes, without a restart or a login on their machines
+    Logs(LogsArgs),
     /// Set the cluster's time back to real time, after the clocks of all nodes were ahead
     CorrectTime(Box<CorrectTimeArgs>),
     /// Remove a node for good
@@ -146,6 +150,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ClusterCommand) -> 
         }
         ClusterCommand::Replace(args) => replace::run(context, &client, args).await,
         ClusterCommand::Compare => compare::run(context, &client).await,
+        ClusterCommand::Logs(args) => logs::run(context, &client, args).await,
         ClusterCommand::CorrectTime(args) => correct_time::run(context, &client, args).await,
         ClusterCommand::Move { id, peer_address, api_address } => {
             let addresses = NodeAddresses { peer_address: peer_address.clone(), api_address: api_address.clone() };

@@ -1,9 +1,8 @@
 //! `aegis doctor`: looks at every node, and says what is wrong and how to fix it.
 
+mod bundle;
 mod cluster;
 mod node;
-pub(super) mod remedies;
-mod survey;
 
 use std::path::{Path, PathBuf};
 
@@ -25,8 +24,8 @@ pub(crate) struct DoctorArgs {
     config: Option<PathBuf>,
     /// Also write what was found to this file, for people who help you
     ///
-    /// The file contains the state and the metrics of every node, as JSON. With --config, it contains the node's
-    /// configuration and the end of its log file. It has no keys or tokens, but names of nodes and agents.
+    /// The file contains the state, the metrics, the settings and the last log lines of every node, as JSON. With
+    /// --config, it contains the node's configuration and the end of its log file. It has no keys or tokens, but names of nodes and agents.
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
 }
@@ -34,7 +33,7 @@ pub(crate) struct DoctorArgs {
 pub(crate) async fn run(context: &mut Context<'_>, args: &DoctorArgs) -> Result<(), Failure> {
     let (details, verdict) = match &args.config {
         Some(config) => node::examine(context, config).await?,
-        None => cluster::examine(context).await?,
+        None => cluster::examine(context, args.bundle.is_some()).await?,
     };
     if let Some(bundle) = &args.bundle {
         save(context, bundle, details)?;

@@ -1,20 +1,21 @@
-//! `aegis status`: shows the cluster as its newest leader sees it, and the alarms of all endpoints.
+//! `aegis status`: shows the cluster as its newest leader sees it, and what is wrong with it.
 
 mod absences;
 
 use std::fmt::{Display, Write as _};
 use std::time::Duration;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{BackupStatus, KeptBack, LevelStatus, Member};
 use aegis_answers::committee::CommitteeStatus;
-use aegis_answers::node::{Alarm, ClusterStatus};
+use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
 use aegis_client::readings::EndpointStatuses;
 use aegis_explain::time::local;
-use aegis_explain::{cluster_health, lost_quorum_remedy};
+use aegis_explain::{Diagnosis, Finding};
 use clap::Args;
 
+use super::examination;
+use super::operator_shell::OperatorShell;
 use crate::connection::context::Context;
 use crate::connection::deciders;
 use crate::terminal::console::plain;
@@ -34,37 +35,33 @@ pub(crate) struct StatusArgs {
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<(), Failure> {
     let client = context.client()?;
+    let shell = OperatorShell::of(context.global)?;
     if args.watch {
-        return watch(context, &client, Duration::from_secs(args.interval)).await;
+        return watch(context, &client, &shell, Duration::from_secs(args.interval)).await;
     }
     let statuses = EndpointStatuses::read(&client).await?;
     if context.wants_json() {
         return context.console.json_answer(&statuses.first_current().raw);
     }
     let absences = absences::describe(&client, &statuses).await?;
-    context.console.line(format!("{}{absences}", render(&with_all_alarms(&statuses))));
+    context.console.line(format!("{}{absences}", describe(&client, &shell, &statuses).await));
     Ok(())
 }
 
-fn with_all_alarms(statuses: &EndpointStatuses) -> ClusterStatus {
-    let mut shown = statuses.of_leader().value.clone();
-    let own = shown.alarms.clone();
-    for other in statuses.all() {
-        // The state of the members already shows who lacks a leader.
-        let news = other
-            .alarms
-            .iter()
-            .filter(|alarm| alarm.code != "no_leader" && own.iter().all(|own| own.detail != alarm.detail));
-        shown.alarms.extend(
-            news.map(|alarm| Alarm { detail: format!("on node {}: {}", other.node_id, alarm.detail), ..alarm.clone() }),
-        );
-    }
-    shown
+async fn describe(client: &Client, shell: &OperatorShell, statuses: &EndpointStatuses) -> String {
+    let mut examined = examination::through_endpoints(client, statuses).await;
+    let diagnosis = shell.diagnose(&mut examined);
+    render(&examined.status, &diagnosis)
 }
 
 /// Shows the status again and again. On a terminal, each status replaces the last one; elsewhere, it follows the last
 /// one. A failure does not end the command (except with `-o json`), so that users can watch a cluster restart.
-async fn watch(context: &mut Context<'_>, client: &Client, interval: Duration) -> Result<(), Failure> {
+async fn watch(
+    context: &mut Context<'_>,
+    client: &Client,
+    shell: &OperatorShell,
+    interval: Duration,
+) -> Result<(), Failure> {
     let mut ticks = tokio::time::interval(interval);
     while !context.console.out_is_lost() {
         let json = context.wants_json();
@@ -78,7 +75,7 @@ async fn watch(context: &mut Context<'_>, client: &Client, interval: Duration) -
         };
         match shown {
             Ok(statuses) if json => context.console.json_answer(&statuses.first_current().raw)?,
-            Ok(statuses) => context.console.redraw(render(&with_all_alarms(&statuses))),
+            Ok(statuses) => context.console.redraw(describe(client, shell, &statuses).await),
             Err(error) if json => return Err(error.into()),
             Err(error) => context.console.redraw(Failure::from(error)),
         }
@@ -87,7 +84,7 @@ async fn watch(context: &mut Context<'_>, client: &Client, interval: Duration) -
 }
 
 /// Renders a status as text.
-fn render(status: &ClusterStatus) -> String {
+fn render(status: &ClusterStatus, diagnosis: &Diagnosis) -> String {
     let leader = match (status.leader, status.leaderless_since) {
         (Some(id), _) => format!("node {id}"),
         (None, Some(since)) => format!("none since {}", local(since.timestamp())),
@@ -125,10 +122,7 @@ fn render(status: &ClusterStatus) -> String {
         let loss = lag_s.map(|lag_s| format!("; losing all machines would cost {lag_s} s of writes"));
         text.push_str(&format!("backup     {full}{}\n", loss.unwrap_or_default()));
     }
-    for alarm in &status.alarms {
-        writeln!(text, "ALARM      {}: {}", plain(&alarm.code), plain(&alarm.detail))
-            .expect("writing to a string cannot fail");
-    }
+    text.extend(diagnosis.problems().map(render_finding));
     if let Some(level) = &status.level {
         text.push_str(&render_level(level));
     }
@@ -143,27 +137,29 @@ fn render(status: &ClusterStatus) -> String {
     }
     if let Some(committee) = &status.committee {
         writeln!(text, "committee  {}", render_committee(committee)).expect("writing to a string cannot fail");
-        if !committee.silent_seats.is_empty() {
-            let names: Vec<_> = committee.silent_seats.iter().map(|name| name.as_str()).collect();
-            let remedy = lost_quorum_remedy(status).map_or_else(
-                || format!("see {}", RemedyCommand::CommitteeStatus),
-                |remedy| format!("nothing is certified: {remedy}"),
-            );
-            writeln!(text, "SILENT     {}: no running node signs for this seat; {remedy}", names.join(", "))
-                .expect("writing to a string cannot fail");
-        }
     }
     if let Some(deciders) = &status.deciders {
         text.push_str(&deciders::render(deciders));
     }
     write!(text, "\n{}", render_members(&status.members)).expect("writing to a string cannot fail");
-    let mut members = status.members.iter();
-    if members.any(|member| member.votes() && member.is_silent()) {
-        let health = cluster_health(status, 0);
+    let health = &diagnosis.health;
+    if health.is_down || status.members.iter().any(|member| member.votes() && member.is_silent()) {
         write!(text, "\n\n{}\n{}", health.headline, plain(&health.detail.to_string()))
             .expect("writing to a string cannot fail");
     }
     text
+}
+
+/// A remedy could do harm if the finding ends by itself. The doctor waits for that, but the status is shown at once.
+fn render_finding(finding: &Finding) -> String {
+    let place = finding.node.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
+    let (label, remedy) = if finding.is_provisional {
+        ("UNSURE ", "this may end within seconds; `aegis doctor` waits for that")
+    } else {
+        ("PROBLEM", finding.remedy.as_str())
+    };
+    let problem = format!("{}{place}: {}", finding.code, finding.problem);
+    format!("{label}    {}\n           {}\n", plain(&problem), plain(remedy))
 }
 
 fn render_members(members: &[Member]) -> TextTable {
@@ -235,11 +231,22 @@ mod tests {
             {"id": 1, "name": "node-1", "role": "voter", "peer_address": "h:8004",
              "api_address": "h:8003", "state": "leading", "lag": null, "last_contact_ms": null},
             {"id": 4, "name": "node-4", "role": "learner", "witness": true, "peer_address": "h:8034",
-             "api_address": "h:8033", "state": "silent", "lag": 17, "last_contact_ms": 900}],
+             "api_address": "h:8033", "state": "following", "lag": 17, "last_contact_ms": 900}],
         "proposals": {"draft": 0, "voting": 2, "approved": 11},
         "committee": {"epoch": 0, "view": 4, "primary": 1, "certified": 11, "uncertified": 1},
         "free_bytes": 1000, "version": "0.1.0",
         "alarms": [{"code": "low_space", "detail": "make room\u001b[2J"}]}"#;
+
+    fn render(status: &ClusterStatus) -> String {
+        let nodes = status.members.iter().filter(|it| !it.is_silent()).map(|it| aegis_answers::node::NodeReading {
+            id: it.id.0,
+            name: it.name.clone(),
+            alarms: if it.votes() { status.alarms.clone() } else { Vec::new() },
+            ..status.reading()
+        });
+        let examined = aegis_explain::Examination::new(status.clone(), nodes.collect(), None, jiff::Timestamp::now());
+        super::render(status, &examined.diagnose())
+    }
 
     #[test]
     fn a_status_shows_the_leader_and_the_state_of_each_node() {
@@ -248,13 +255,14 @@ mod tests {
 cluster    c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1c1 (demo), incarnation 0
 leader     node 1, term 3
 asked      node 2 (follower), applied 119 of 120, version 0.1.0
-ALARM      low_space: make room\u{fffd}[2J
+PROBLEM    low_space on node-1: make room\u{fffd}[2J
+           see \"Solve problems\" in docs/operations/problems.md
 proposals  11 approved, 2 voting
 committee  epoch 0, view 4, primary seat 1, 11 certified, 1 waiting
 
-NODE  NAME    ROLE     STATE    LAG  API
-   1  node-1  voter    leading    -  h:8003
-   4  node-4  witness  silent    17  h:8033";
+NODE  NAME    ROLE     STATE      LAG  API
+   1  node-1  voter    leading      -  h:8003
+   4  node-4  witness  following   17  h:8033";
         assert_eq!(render(&status), expected);
         let level = |json: &str| render_level(&serde_json::from_str(json).unwrap());
         assert_eq!(
@@ -276,7 +284,10 @@ NODE  NAME    ROLE     STATE    LAG  API
         let mut silent = status.clone();
         let committee = silent.committee.as_mut().unwrap();
         committee.silent_seats = vec!["node-4".parse().unwrap()];
-        assert!(render(&silent).contains("\nSILENT     node-4: no running node"));
+        assert!(
+            render(&silent)
+                .contains("\nUNSURE     seat_silent: no node that answers signs for the committee's seat node-4")
+        );
         let mut leaderless = status.clone();
         leaderless.leader = None;
         leaderless.leaderless_since = serde_json::from_str(r#""2027-01-31T13:27:00Z""#).unwrap();

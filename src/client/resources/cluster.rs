@@ -107,6 +107,17 @@ impl Client {
         self.read(&cluster::SETTINGS.target().with("member", member)).await
     }
 
+    /// Reads the recent log lines of a member, from the line with this number on. Without one, it only finds the next number.
+    pub async fn log_lines(
+        &self,
+        member: NodeNumber,
+        level: cluster::LogLevel,
+        from: Option<u64>,
+    ) -> Result<Answer<cluster::NodeLog>, ClientError> {
+        let target = cluster::LOG_LINES.target().with("member", member).with("level", level);
+        self.read(&from.into_iter().fold(target, |target, from| target.with("from", from))).await
+    }
+
     /// Downloads the list of the drafts and comments that were deleted, as the node that answers knows it.
     pub async fn draft_deletions(&self) -> Result<AnswerStream, ClientError> {
         self.download(&cluster::DRAFT_DELETIONS.target()).await

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_config::Config;
 use aegis_locks::Mutex;
 
@@ -43,7 +43,7 @@ impl ConfigChanges {
         let keys = Vec::from_iter(self.running.differing_keys(written));
         let problem = format!("changes of `{}` in the configuration file wait for a restart", keys.join("`, `"));
         let remedy = "restart the node, or undo the changes";
-        (!keys.is_empty()).then(|| Alarm::new("config_changed", problem).with_remedy(remedy))
+        (!keys.is_empty()).then(|| Alarm::new(Condition::ConfigChanged, problem).with_remedy(remedy))
     }
 }
 
@@ -51,5 +51,5 @@ impl ConfigChanges {
 fn unusable() -> Alarm {
     let problem = "the node could not start again with its present configuration file";
     let remedy = format!("run {} in its folder", RemedyCommand::ExamineNode);
-    Alarm::new("config_changed", problem).with_remedy(remedy)
+    Alarm::new(Condition::ConfigChanged, problem).with_remedy(remedy)
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_peers::{LinkError, Peers};
 
@@ -19,7 +20,7 @@ pub(super) fn alarm(missed_deadline: Duration) -> Alarm {
         "send smaller batches, or set `raft.submit_deadline_ms` to {} on all nodes, and restart them one by one",
         (5 * missed_deadline).min(DEADLINE_MAX).as_millis()
     );
-    Alarm::new("link_full", problem).with_remedy(remedy)
+    Alarm::new(Condition::LinkFull, problem).with_remedy(remedy)
 }
 
 /// Names the peers that this node cannot call, because it does not know the address behind their names.
@@ -30,6 +31,6 @@ pub(super) fn unresolved_names(peers: &Peers) -> impl Iterator<Item = Alarm> {
         let error = link.last_error.filter(|error| is_down && matches!(**error, LinkError::Resolve { .. }))?;
         let problem = format!("node {node} cannot be called: {:#}", anyhow::Error::new(error));
         let remedy = "check the name servers of this machine, and whether they know the name";
-        Some(Alarm::new("name_unresolved", problem).with_remedy(remedy))
+        Some(Alarm::new(Condition::NameUnresolved, problem).with_remedy(remedy))
     })
 }

@@ -13,8 +13,8 @@ mod undecrypted;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_api::level_alarm;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
@@ -32,7 +32,7 @@ use super::api_certificate::ApiCertificate;
 use super::backup_progress::BackupProgress;
 use super::comparison::{Comparisons, Fork};
 use super::drafts;
-use super::leaderless::{leader, left_raft};
+use super::leaderless::{REMOVED, leader, left_raft};
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::reports::PeerReports;
@@ -99,36 +99,36 @@ impl NodeAlarms {
     /// Returns the alarms that are raised now.
     pub(super) fn current(&self) -> Vec<Alarm> {
         let mut alarms = Vec::from_iter(self.comparisons.fork(&self.raft).map(Fork::alarm));
+        let status = self.raft.status();
         if let Some(index) = self.raft.unreadable() {
             let remedy = "if other nodes run a newer version, install it; otherwise a leader has lied, so keep the data folders of all nodes";
-            alarms.push(Alarm::new("entry_unreadable", left_raft(index)).with_remedy(remedy));
-        } else if self.reports.is_removed() {
-            let problem = "this node was removed from the cluster";
+            alarms.push(Alarm::new(Condition::EntryUnreadable, left_raft(index)).with_remedy(remedy));
+        } else if status.leaderless.as_ref().is_some_and(|it| it.is_removed) {
             let remedy = "stop it, and take it out of the endpoints of all clients";
-            alarms.push(Alarm::new("node_removed", problem).with_remedy(remedy));
-        } else if let Err(detail) = leader(&self.raft.status()) {
-            alarms.push(Alarm::new("no_leader", detail));
+            alarms.push(Alarm::new(Condition::NodeRemoved, REMOVED).with_remedy(remedy));
+        } else if let Err(detail) = leader(&status) {
+            alarms.push(Alarm::new(Condition::NoLeader, detail));
         } else {
             alarms.extend(self.level_alarm());
         }
         if self.reports.has_lost_vote() {
             let problem = "this node has lost its vote, and only one voting node is left";
             let remedy = "if you have removed the others, promote this node or remove it too";
-            alarms.push(Alarm::new("vote_lost", problem).with_remedy(remedy));
+            alarms.push(Alarm::new(Condition::VoteLost, problem).with_remedy(remedy));
         }
         alarms.extend(self.seat_alarms());
         alarms.extend(self.set_back.alarms());
         let clock = self.raft.clock_error();
         if let Some(error) = clock.filter(|error| !error.is_tolerated) {
             let remedy = "correct the clock (`chronyc tracking` shows why it is off); no restart is needed";
-            alarms.push(Alarm::new("clock_off", error.to_string()).with_remedy(remedy));
+            alarms.push(Alarm::new(Condition::ClockOff, error.to_string()).with_remedy(remedy));
         }
         alarms.extend(self.ledger_time_ahead());
         alarms.extend(founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
         alarms.extend(self.raft.missed_deadline().map(links::alarm));
         alarms.extend(links::unresolved_names(&self.peers));
-        alarms.extend(snapshots::alarms(self.raft.status()));
+        alarms.extend(snapshots::alarms(status));
         alarms.extend(self.comparisons.alarms());
         alarms.extend(self.backups.alarm());
         alarms.extend(drafts::alarms(&self.drafting));
@@ -176,7 +176,7 @@ impl NodeAlarms {
                 ahead.as_secs()
             );
             let remedy = format!("run {} to correct it now", RemedyCommand::CorrectTime);
-            Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
+            Alarm::new(Condition::LedgerTimeAhead, problem).with_remedy(remedy)
         })
     }
 
@@ -190,7 +190,7 @@ impl NodeAlarms {
             let problem = "free disk space is below `storage.free_floor_mib`";
             let remedy = "free some space or enlarge the disk, or this node may stop; meanwhile a node with more \
                           space leads, if there is one";
-            alarms.push(Alarm::new("low_space", problem).with_remedy(remedy));
+            alarms.push(Alarm::new(Condition::LowSpace, problem).with_remedy(remedy));
         }
         if let Some(bytes) = self.store.space_awaited_by_cleaning() {
             let problem = format!(
@@ -199,14 +199,14 @@ impl NodeAlarms {
                 bytes.div_ceil(1 << 20)
             );
             let remedy = "free some space or enlarge the disk; the node then cleans its files";
-            alarms.push(Alarm::new("no_space_for_cleaning", problem).with_remedy(remedy));
+            alarms.push(Alarm::new(Condition::NoSpaceForCleaning, problem).with_remedy(remedy));
         } else {
             alarms.extend(self.cleaning.alarm(Instant::now()));
         }
         if let Some(stall) = self.raft.disk_stall() {
             let problem = format!("the disk has not finished a write for {} s", stall.as_secs());
             let remedy = "check the disk (`dmesg` shows its errors); the node continues when the disk does";
-            alarms.push(Alarm::new("disk_stalled", problem).with_remedy(remedy));
+            alarms.push(Alarm::new(Condition::DiskStalled, problem).with_remedy(remedy));
         }
         alarms
     }
@@ -218,7 +218,7 @@ impl NodeAlarms {
                 fault.as_str()
             );
             let remedy = format!("check that node, then run {}", RemedyCommand::Trust { id: node.get() });
-            Alarm::new("distrusted_node", problem).with_remedy(remedy)
+            Alarm::new(Condition::DistrustedNode, problem).with_remedy(remedy).about_node(node.get())
         })
     }
 }

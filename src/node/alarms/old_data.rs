@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_config::Config;
 use aegis_ledger::Genesis;
 use aegis_raft::RaftNode;
@@ -46,7 +46,7 @@ impl OldData {
         let alarms = folders(config).into_iter().map(|folder| {
             let problem = format!("{} has earlier data of this machine, which erasures do not reach", folder.display());
             let (finding, remedy) = self.advice(&folder, config.node.id);
-            Alarm::new("old_data", format!("{problem}, and {finding}")).with_remedy(remedy)
+            Alarm::new(Condition::OldData, format!("{problem}, and {finding}")).with_remedy(remedy)
         });
         alarms.collect()
     }

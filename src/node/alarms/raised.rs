@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, Extensible};
 use jiff::{SignedDuration, Timestamp, Unit};
 
 /// Since when each alarm has been raised, by its code.
 #[derive(Default)]
-pub(super) struct RaisedAlarms(BTreeMap<String, Timestamp>);
+pub(super) struct RaisedAlarms(BTreeMap<Extensible<Condition>, Timestamp>);
 
 impl RaisedAlarms {
     /// Sets the times of the alarms that are raised now. `ahead_ms` is the error of this node's clock.

@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::NodeNumber;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_crypto::{SeatNo, SecretKey};
 use aegis_ledger::SeatRecord;
 
@@ -16,21 +16,24 @@ pub(super) fn shared(held: &[(NodeNumber, SeatNo)]) -> impl Iterator<Item = Alar
         let problem = format!(
             "nodes {other} and {node} both have the key of committee seat {seat} and may sign contradicting messages"
         );
-        Some(Alarm::new("shared_seat", problem).with_remedy("stop one of the two nodes, and give the seat a new key"))
+        Some(
+            Alarm::new(Condition::SharedSeat, problem)
+                .with_remedy("stop one of the two nodes, and give the seat a new key"),
+        )
     })
 }
 
 /// Names the key files that cannot be read, and those with replaced keys. `signing` are the seats for which some node signs.
 pub(super) fn of_keys(own: &OwnSeat, folder: &Path, signing: &[SeatRecord]) -> Vec<Alarm> {
     let faults = own.faults.iter().map(|fault| {
-        Alarm::new("seat_key_unusable", fault.clone()).with_remedy("correct that; the node needs no restart")
+        Alarm::new(Condition::SeatKeyUnusable, fault.clone()).with_remedy("correct that; the node needs no restart")
     });
     let replaced = own.choice.replaced.iter().map(|old| match old.seat.as_ref().filter(|it| !signing.contains(it)) {
         Some(SeatRecord { name, public_key }) if *public_key.public_key() == old.key => {
             let problem =
                 format!("the seat {name} has a key that was replaced before, and that this node never uses again");
             let remedy = format!("give it a new one with {}", RemedyCommand::RotateKey { seat: name.as_str() });
-            Alarm::new("seat_key_replaced", problem).with_remedy(remedy)
+            Alarm::new(Condition::SeatKeyReplaced, problem).with_remedy(remedy).about_seat(Some(name.clone()))
         }
         Some(SeatRecord { name, public_key })
             if own.choice.key.as_ref().map(SecretKey::public).as_ref() != Some(public_key.public_key()) =>
@@ -40,11 +43,11 @@ pub(super) fn of_keys(own: &OwnSeat, folder: &Path, signing: &[SeatRecord]) -> V
             let (kid, folder) = (public_key.public_key().kid(), folder.display());
             let remedy =
                 format!("if this node is to keep the seat, move the key with the id {kid} into the folder {folder}");
-            Alarm::new("seat_key_replaced", problem).with_remedy(remedy)
+            Alarm::new(Condition::SeatKeyReplaced, problem).with_remedy(remedy).about_seat(Some(name.clone()))
         }
         _ => {
             let path = old.file.to_string_lossy();
-            Alarm::new("old_seat_key", format!("{path} has a seat key that was replaced"))
+            Alarm::new(Condition::OldSeatKey, format!("{path} has a seat key that was replaced"))
                 .with_remedy(format!("run {} on this node's machine", RemedyCommand::RemoveFile { path: &path }))
         }
     });

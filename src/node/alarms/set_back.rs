@@ -8,8 +8,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_files::secret;
 use aegis_ledger::{Genesis, SeatRecord, query};
 use aegis_peers::NodeId;
@@ -84,7 +84,7 @@ impl SetBackNodes {
         });
         let of_log = self.raft.lacks_own_entries().then(|| {
             let problem = "this node was set back, and votes only for a node that has the entries that it has lost";
-            Alarm::new("log_set_back", problem).with_remedy("start the other voting nodes")
+            Alarm::new(Condition::LogSetBack, problem).with_remedy("start the other voting nodes")
         });
         alarms.chain(of_log).chain(of_seat.clone()).collect()
     }
@@ -97,22 +97,18 @@ impl SetBackNodes {
         // The error can be ignored here, since a node stops if its store cannot be read.
         let committee = query::newest_committee(&self.store.view(), &self.genesis).ok().flatten()?;
         let seat = committee.seats.into_iter().find(|seat| Some(seat.public_key.public_key()) == key.as_ref());
-        let remedy = match seat {
-            Some(seat) => format!(
-                "run {}, and move that file into this node's folder {SEAT_KEYS}; --through in place of --out does both",
-                RemedyCommand::RotateKey { seat: seat.name.as_str() }
-            ),
+        let remedy = match &seat {
+            Some(seat) => new_key_steps(seat),
             None => format!("put a new key into this node's folder {SEAT_KEYS}"),
         };
         let problem = "this node was set back, so its seat has forgotten what it has signed, and is silent until it has a new key";
-        Some(Alarm::new("seat_set_back", problem).with_remedy(remedy))
+        Some(Alarm::new(Condition::SeatSetBack, problem).with_remedy(remedy).about_seat(seat.map(|seat| seat.name)))
     }
 
     /// Says what to do before the alarm is ended. Returns `None` if there is no alarm, and ends it once the node's
     /// seat has a new key.
     fn advice(&self, node: NodeId) -> Result<Option<String>> {
-        const NEW_KEY: &str = "a new key, since it may contradict what it has signed (see \"Replace the key of a \
-                               seat\" in docs/operations/committee.md)";
+        const WHY: &str = "since it may contradict what it has signed";
         let Some(epoch) = if_there(std::fs::read_to_string(self.file(node)))? else {
             return Ok(None);
         };
@@ -120,13 +116,16 @@ impl SetBackNodes {
             return Ok(Some("find out who has done this, then".to_owned()));
         }
         let Some(seat) = self.seat_of(node)? else {
-            return Ok(Some(format!("if the node has a seat, give it {NEW_KEY}; otherwise")));
+            return Ok(Some(format!("if the node has a seat, give it a new key, {WHY}; otherwise")));
         };
         let then = query::committee(&self.store.view(), &self.genesis, epoch.parse()?)?;
         let has_old_key = |old: &SeatRecord| old.public_key == seat.public_key;
         if then.is_none_or(|then| then.seats.iter().any(has_old_key)) {
-            let name = seat.name;
-            return Ok(Some(format!("give the seat {name} {NEW_KEY}; to accept the risk instead,")));
+            let steps = new_key_steps(&seat);
+            return Ok(Some(format!(
+                "give the seat {} a new key, {WHY}: {steps}. To accept the risk instead,",
+                seat.name
+            )));
         }
         if_there(std::fs::remove_file(self.file(node)))?;
         Ok(None)
@@ -146,9 +145,17 @@ impl SetBackNodes {
         let remove = RemedyCommand::RemoveFile { path: &path.to_string_lossy() };
         let problem =
             format!("node {node} has lost writes that it had synced, so its data folder was set back to an older copy");
-        Alarm::new("node_set_back", problem)
+        Alarm::new(Condition::NodeSetBack, problem)
             .with_remedy(format!("{advice} end this alarm with {remove} on this node's machine"))
+            .about_node(node.get())
     }
+}
+
+fn new_key_steps(seat: &SeatRecord) -> String {
+    format!(
+        "run {}, and move that file into the folder {SEAT_KEYS} of the seat's node; --through in place of --out does both",
+        RemedyCommand::RotateKey { seat: seat.name.as_str() }
+    )
 }
 
 fn if_there<T>(outcome: io::Result<T>) -> io::Result<Option<T>> {

@@ -1,5 +1,6 @@
 //! The alarms about the signing key, from which the keys of signers are derived.
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_ledger::{Archive, ArchiveError, Genesis, SeatName, query};
 
@@ -10,13 +11,13 @@ pub(super) fn alarms(archive: &dyn Archive, genesis: &Genesis) -> Result<Vec<Ala
         let problem = format!("an invalid share of a threshold signature was signed with the seat key of {seats}");
         let remedy =
             "an honest seat never does that; find the cause, and then replace the node or give its seat a new key";
-        Alarm::new("invalid_share", problem).with_remedy(remedy)
+        Alarm::new(Condition::InvalidShare, problem).with_remedy(remedy)
     });
     let at_risk = names(&query::seats_needing_shares(archive, genesis)?).map(|seats| {
         let problem = format!("the signing key would not survive the loss of a seat, since it has no new share at {seats}");
         let remedy = "run all seats with their present keys, and they deal new shares by themselves; until then, keep every \
                       data folder, and the nodes of former seats";
-        Alarm::new("signing_key_at_risk", problem).with_remedy(remedy)
+        Alarm::new(Condition::SigningKeyAtRisk, problem).with_remedy(remedy)
     });
     Ok(invalid.into_iter().chain(at_risk).collect())
 }

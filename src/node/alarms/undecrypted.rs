@@ -1,5 +1,6 @@
 //! The alarm for a secret vote that has closed and waits for its decryption.
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_ledger::{Archive, ArchiveError, Genesis, LedgerTime, SeatName, query};
 
@@ -15,6 +16,6 @@ pub(super) fn alarm(archive: &dyn Archive, genesis: &Genesis, now: LedgerTime) -
         let problem = format!("a secret vote has closed, and waits for {} to decrypt", seats.join(", "));
         let remedy = "start the nodes of these seats; if their data is lost, an administrator can have the vote \
                       repeated after a day";
-        Alarm::new("undecrypted_vote", problem).with_remedy(remedy)
+        Alarm::new(Condition::UndecryptedVote, problem).with_remedy(remedy)
     }))
 }

@@ -7,7 +7,7 @@ use aegis_storage::Store;
 
 use crate::comparison::Comparisons;
 use crate::disk::lost_files;
-use crate::leaderless::leader;
+use crate::leaderless::{REMOVED, leader};
 use crate::machine::LedgerProgress;
 
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
@@ -26,6 +26,9 @@ pub(super) async fn readiness(
     comparisons: &Comparisons,
 ) -> Vec<HealthPart> {
     let status = raft.status();
+    if status.leaderless.as_ref().is_some_and(|it| it.is_removed) {
+        return vec![HealthPart { name: "member".to_owned(), ok: false, detail: REMOVED.to_owned() }];
+    }
     let leader = leader(&status);
     let leader = HealthPart {
         name: "leader".to_owned(),

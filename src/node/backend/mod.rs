@@ -13,7 +13,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::cluster::{
-    AutopilotStatus, Leadership, Member, NewLearner, NodeAddresses, NodeNumber, NodeSettings, TablesComparison,
+    AutopilotStatus, Leadership, LogLevel, Member, NewLearner, NodeAddresses, NodeLog, NodeNumber, NodeSettings,
+    TablesComparison,
 };
 use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
@@ -50,6 +51,7 @@ use crate::cluster::level::Levels;
 use crate::cluster::reports::PeerReports;
 use crate::observe::metrics::SampledNode;
 use crate::observe::readings::{OwnReading, ReadingCollector};
+use crate::observe::recent_lines::LogQuery;
 use crate::observe::targets;
 use crate::validators::validator_links::ValidatorLinks;
 
@@ -243,6 +245,23 @@ impl Backend for NodeBackend {
             let settings = self.readings.settings(node_id(node)?).await;
             settings.map_err(|error| {
                 tracing::debug!(target: targets::BACKEND, node = node.0, %error, "a node did not report its settings");
+                ChangeError::Unreachable { node }
+            })
+        }
+        .boxed()
+    }
+
+    fn log_lines(
+        &self,
+        member: Option<NodeNumber>,
+        level: LogLevel,
+        from: Option<u64>,
+    ) -> BoxFuture<'_, Result<NodeLog, ChangeError>> {
+        async move {
+            let node = member.unwrap_or(NodeNumber(self.raft.id().get()));
+            let lines = self.readings.log_lines(node_id(node)?, LogQuery { level, from }).await;
+            lines.map_err(|error| {
+                tracing::debug!(target: targets::BACKEND, node = node.0, %error, "a node did not send its log lines");
                 ChangeError::Unreachable { node }
             })
         }

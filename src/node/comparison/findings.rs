@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use aegis_answers::Condition;
 use aegis_answers::cluster::TablesComparison;
 use aegis_answers::node::Alarm;
 use aegis_committee::Leader;
@@ -92,12 +93,12 @@ impl Findings {
         let forged = self.forger.map(|Leader { node, .. }| {
             let problem = format!("node {node} has sent this node a snapshot with other tables than the seats have");
             let remedy = format!("examine node {node}, then replace it ({MANUAL})");
-            Alarm::new("forged_snapshot", problem).with_remedy(remedy)
+            Alarm::new(Condition::ForgedSnapshot, problem).with_remedy(remedy)
         });
         let unreadable = self.unreadable.as_ref().map(|error| {
             let problem = format!("this node cannot compute the digest of its tables ({error})");
             let remedy = format!("check the disk, and replace the node if its data is damaged ({MANUAL})");
-            Alarm::new("tables_unreadable", problem).with_remedy(remedy)
+            Alarm::new(Condition::TablesUnreadable, problem).with_remedy(remedy)
         });
         let alarms = [self.difference.clone(), forged, unreadable, self.silence.map(Silence::alarm)];
         alarms.into_iter().flatten().collect()
@@ -120,6 +121,6 @@ impl Silence {
             ),
         };
         let problem = format!("this node's seat does not sign, because {cause}");
-        Alarm::new("tables_unconfirmed", problem).with_remedy(format!("{remedy} ({MANUAL})"))
+        Alarm::new(Condition::TablesUnconfirmed, problem).with_remedy(format!("{remedy} ({MANUAL})"))
     }
 }

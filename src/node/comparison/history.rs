@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_crypto::Certificate;
 use aegis_ledger::query::{self, Anchor};
@@ -39,7 +40,7 @@ impl Fork {
         };
         let remedy =
             "keep the data folders of all nodes, and see \"The history has forked\" in docs/operations/problems.md";
-        Alarm::new("history_forked", format!("the history has forked: {cause}")).with_remedy(remedy)
+        Alarm::new(Condition::HistoryForked, format!("the history has forked: {cause}")).with_remedy(remedy)
     }
 }
 

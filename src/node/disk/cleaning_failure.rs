@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_locks::Mutex;
 
@@ -28,7 +29,7 @@ impl CleaningFailure {
         let (data, (_, error)) = failures.iter().find(|(_, (since, _))| now.duration_since(*since) >= FAILING_MAX)?;
         let problem = format!("{data} are still in this node's files, because their removal keeps failing: {error}");
         let remedy = "remove the cause, or restart the node; it tries again by itself";
-        Some(Alarm::new("cleaning_fails", problem).with_remedy(remedy))
+        Some(Alarm::new(Condition::CleaningFails, problem).with_remedy(remedy))
     }
 }
 

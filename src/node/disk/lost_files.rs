@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_storage::Store;
 use tokio::task::spawn_blocking;
 
 use crate::observe::targets;
+use crate::panics::end_with;
 
 const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -15,9 +16,12 @@ pub(crate) async fn watch(store: Store) {
     loop {
         tokio::time::sleep(CHECK_INTERVAL).await;
         let store = store.clone();
-        let checked = spawn_blocking(move || store.check_files()).await;
-        if let Err(error) = checked.unwrap_or_else(|panic| Err(panic.into())) {
-            tracing::warn!(target: targets::NODE, %error, "cannot check the files of the data folder");
+        match spawn_blocking(move || store.check_files()).await {
+            Ok(Ok(())) => {}
+            Ok(Err(error)) => {
+                tracing::warn!(target: targets::NODE, %error, "cannot check the files of the data folder")
+            }
+            Err(error) => end_with(error),
         }
     }
 }
@@ -32,5 +36,5 @@ pub(crate) fn alarm(store: &Store) -> Option<Alarm> {
          the snapshot if half of the voting nodes or more have this alarm",
         RemedyCommand::SaveSnapshot
     );
-    Some(Alarm::new("files_lost", problem).with_remedy(remedy))
+    Some(Alarm::new(Condition::FilesLost, problem).with_remedy(remedy))
 }

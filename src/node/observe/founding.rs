@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_crypto::{SeatCount, SeatNo};
 use aegis_ledger::query::{self, EventsPage};
 use aegis_ledger::{Archive, ArchiveError, EventKind, Genesis, LedgerTime};
@@ -85,7 +85,7 @@ pub(crate) fn alarm(store: &Store) -> Option<Alarm> {
         let path = std::path::absolute(&file).unwrap_or(file);
         let remove = RemedyCommand::RemoveFile { path: &path.to_string_lossy() };
         let problem = "administrators have replaced the committee while it was working";
-        Alarm::new("committee_replaced", problem).with_remedy(format!(
+        Alarm::new(Condition::CommitteeReplaced, problem).with_remedy(format!(
             "if they did not intend this, their keys are stolen: see \"Appoint a new committee\" in \
              docs/operations/committee.md; otherwise end this alarm with {remove} on this node's machine"
         ))

@@ -6,7 +6,6 @@ use std::thread;
 use std::time::Duration;
 
 use aegis_locks::{Condvar, Mutex};
-use tracing_subscriber::fmt::MakeWriter;
 
 use super::targets;
 
@@ -24,7 +23,7 @@ pub(super) type LogOutput = Box<dyn Write + Send>;
 pub(super) struct Lines(Arc<SharedLines>);
 
 #[derive(Default)]
-pub(super) struct SharedLines {
+struct SharedLines {
     buffer: Mutex<Buffer>,
     arrived: Condvar,
     written: Condvar,
@@ -50,6 +49,10 @@ impl Lines {
         let shared = Arc::clone(&lines.0);
         thread::Builder::new().name("log-lines".to_owned()).spawn(move || shared.run(output))?;
         Ok(lines)
+    }
+
+    pub(super) fn add(&self, line: &[u8]) {
+        self.0.add(line);
     }
 
     pub(super) fn write_to(&self, output: LogOutput) {
@@ -124,26 +127,6 @@ impl SharedLines {
         if before == 0 || (before < WRITE_BYTES && after >= WRITE_BYTES) {
             self.arrived.notify_one();
         }
-    }
-}
-
-/// `tracing` passes each line in a single write.
-impl Write for &SharedLines {
-    fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-        self.add(line);
-        Ok(line.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
-impl<'a> MakeWriter<'a> for Lines {
-    type Writer = &'a SharedLines;
-
-    fn make_writer(&'a self) -> &'a SharedLines {
-        &self.0
     }
 }
 

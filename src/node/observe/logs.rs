@@ -15,13 +15,20 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::time::Duration;
 
+use aegis_answers::cluster::LogLevel;
 use tracing::field::{Field, Visit};
-use tracing_subscriber::EnvFilter;
+use tracing::subscriber::Interest;
+use tracing::{Level, Metadata};
+use tracing_subscriber::Layer as _;
+use tracing_subscriber::filter::DynFilterFn;
 use tracing_subscriber::fmt::format::Writer;
-use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields};
+use tracing_subscriber::fmt::{FmtContext, FormatEvent, FormatFields, MakeWriter};
+use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::registry::LookupSpan;
+use tracing_subscriber::util::SubscriberInitExt as _;
 
 use super::log_buffer::{Lines, LogOutput};
+use super::recent_lines::RECENT_LINES;
 use super::targets;
 
 /// An exiting process waits this long for its log to be written.
@@ -41,14 +48,6 @@ pub(crate) enum LineFormat {
 /// An error while setting up logs.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum LogsError {
-    /// The filter does not parse.
-    #[error("`{filter}` is not a log level or filter such as `info` or `info,aegis::http=warn`")]
-    Filter {
-        filter: String,
-        /// The error of the parser.
-        #[source]
-        source: tracing_subscriber::filter::ParseError,
-    },
     #[error("cannot append to the log file {}", .path.display())]
     File {
         path: PathBuf,
@@ -91,15 +90,13 @@ pub(crate) fn close() {
 
 /// Sends all logs of the process, including panics, to standard error or to a file, which is
 /// created with mode 0640.
-pub(crate) fn init(filter: &str, format: LineFormat, file: Option<&Path>) -> Result<(), LogsError> {
-    let filter =
-        EnvFilter::try_new(filter).map_err(|source| LogsError::Filter { filter: filter.to_owned(), source })?;
+pub(crate) fn init(level: Level, format: LineFormat, file: Option<&Path>) -> Result<(), LogsError> {
     let output: LogOutput = match file {
         None => Box::new(io::stderr()),
         Some(path) => open(path)?,
     };
     let lines = Lines::spawn(output).map_err(LogsError::Thread)?;
-    install(filter, format, LINES.get_or_init(|| lines).clone())?;
+    install(format, LineRouter { level, output: LINES.get_or_init(|| lines).clone() })?;
     panic::set_hook(Box::new(log_panic));
     Ok(())
 }
@@ -126,13 +123,88 @@ fn log_panic(info: &PanicHookInfo<'_>) {
     flush();
 }
 
-fn install(filter: EnvFilter, format: LineFormat, lines: Lines) -> Result<(), LogsError> {
-    let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(lines).with_ansi(false);
-    match format {
-        LineFormat::Text => builder.event_format(TextLine).try_init(),
-        LineFormat::Json => builder.json().flatten_event(true).with_current_span(false).try_init(),
+fn install(format: LineFormat, router: LineRouter) -> Result<(), LogsError> {
+    let (level, always) = (router.level, router.level.max(Level::INFO));
+    let is_on_request = |line: &Metadata<'_>| is_written(Level::DEBUG, line) && is_own(line);
+    let filter = DynFilterFn::new(move |line, _| {
+        is_written(always, line) || (is_on_request(line) && RECENT_LINES.wants_debug())
+    });
+    let filter = filter.with_max_level_hint(level.max(Level::DEBUG)).with_callsite_filter(move |line| {
+        match (is_written(always, line), is_on_request(line)) {
+            (true, _) => Interest::always(),
+            (false, true) => Interest::sometimes(),
+            (false, false) => Interest::never(),
+        }
+    });
+    let layer = tracing_subscriber::fmt::layer().with_writer(router).with_ansi(false);
+    let layer = match format {
+        LineFormat::Text => layer.event_format(TextLine).boxed(),
+        LineFormat::Json => layer.json().flatten_event(true).with_current_span(false).boxed(),
+    };
+    tracing_subscriber::registry().with(layer).with(filter).try_init().map_err(|_| LogsError::Twice)
+}
+
+fn is_own(line: &Metadata<'_>) -> bool {
+    line.target().starts_with("aegis")
+}
+
+/// Below `trace`, the libraries say less than Aegis: openraft logs every step of an election, and h2 every frame.
+fn is_written(level: Level, line: &Metadata<'_>) -> bool {
+    let most = match level {
+        Level::TRACE => level,
+        _ if is_own(line) => level,
+        Level::DEBUG => Level::INFO,
+        _ if line.target().starts_with("openraft") => Level::ERROR,
+        _ => level,
+    };
+    *line.level() <= most
+}
+
+/// Sends a line to the node's own log if that has its level, and to the recent lines.
+struct LineRouter {
+    level: Level,
+    output: Lines,
+}
+
+struct RoutedLine<'a> {
+    output: Option<&'a Lines>,
+    recent: Option<LogLevel>,
+}
+
+impl<'a> MakeWriter<'a> for LineRouter {
+    type Writer = RoutedLine<'a>;
+
+    fn make_writer(&'a self) -> RoutedLine<'a> {
+        RoutedLine { output: Some(&self.output), recent: None }
     }
-    .map_err(|_| LogsError::Twice)
+
+    fn make_writer_for(&'a self, line: &Metadata<'_>) -> RoutedLine<'a> {
+        let recent = match *line.level() {
+            Level::ERROR => Some(LogLevel::Error),
+            Level::WARN => Some(LogLevel::Warn),
+            Level::INFO if is_own(line) => Some(LogLevel::Info),
+            Level::DEBUG if is_own(line) => Some(LogLevel::Debug),
+            _ => None,
+        };
+        RoutedLine { output: is_written(self.level, line).then_some(&self.output), recent }
+    }
+}
+
+/// `tracing` passes each line in a single write.
+impl io::Write for RoutedLine<'_> {
+    fn write(&mut self, line: &[u8]) -> io::Result<usize> {
+        if let Some(output) = self.output {
+            output.add(line);
+        }
+        if let Some(level) = self.recent {
+            RECENT_LINES.add(level, line);
+        }
+        Ok(line.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 /// Formats events as text.
@@ -241,7 +313,6 @@ mod tests {
     use std::sync::{Arc, Mutex};
 
     use aegis_ledger::{Event, EventKind};
-    use tracing_subscriber::fmt::MakeWriter;
 
     use super::*;
     use crate::observe::event_log::log_event;

@@ -7,5 +7,6 @@ mod log_buffer;
 pub(crate) mod logs;
 pub mod metrics;
 pub(crate) mod readings;
+pub(crate) mod recent_lines;
 pub(crate) mod targets;
 pub mod traces;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use aegis_answers::cluster::{NodeNumber, NodeSettings};
+use aegis_answers::cluster::{NodeLog, NodeNumber, NodeSettings};
 use aegis_answers::node::{Alarm, ClusterReadings, NodeReading};
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
@@ -12,7 +12,7 @@ use aegis_explain::diagnosed_metrics;
 use aegis_ledger::query;
 use aegis_locks::Mutex;
 use aegis_peers::{Lane, NodeId, PeerMethod, PeerRefusal, Peers, RefusalCode};
-use aegis_raft::RaftNode;
+use aegis_raft::{RaftMemberRole, RaftNode};
 use aegis_storage::Store;
 use bytes::Bytes;
 use futures::FutureExt as _;
@@ -23,6 +23,7 @@ use tokio::sync::watch;
 use tokio::task::{JoinError, spawn_blocking};
 
 use super::contacts::Contacts;
+use super::recent_lines::{self, LogQuery, RECENT_LINES};
 use super::{metrics, targets};
 
 /// The method by which a node asks another for its [`NodeReading`]. The answer is JSON, to which later versions can add
@@ -30,8 +31,11 @@ use super::{metrics, targets};
 pub(crate) const READING: PeerMethod = PeerMethod::call("/reading", Lane::Control, 64, 64 << 10);
 /// Like [`READING`], for its [`NodeSettings`].
 pub(crate) const SETTINGS: PeerMethod = PeerMethod::call("/settings", Lane::Control, 64, 64 << 10);
+/// Like [`READING`], for its [`NodeLog`]. JSON can make each byte of a line six.
+pub(crate) const LOG_LINES: PeerMethod = PeerMethod::call("/log-lines", Lane::Bulk, 256, 6 * recent_lines::BYTES_MAX);
 
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
+const LOG_TIMEOUT: Duration = Duration::from_secs(3);
 /// All requests within this time get the same answer, so that clients cannot make a node flood the others.
 const SHARED_FOR: Duration = Duration::from_secs(1);
 
@@ -111,6 +115,16 @@ impl OwnReading {
         Ok(serde_json::to_vec(&settings).map_err(PeerRefusal::failed)?.into())
     }
 
+    /// A witness or a standby may be run by somebody who is no operator.
+    pub(crate) async fn answer_with_log_lines(self, asking: NodeId, query: Bytes) -> Result<Bytes, PeerRefusal> {
+        if !self.raft.members().iter().any(|it| it.id == asking && it.role == RaftMemberRole::Voter) {
+            return Err(PeerRefusal::new(RefusalCode::Failed, "only a voting node may read the log of another"));
+        }
+        let query = serde_json::from_slice(&query).map_err(PeerRefusal::failed)?;
+        let encoded = spawn_blocking(move || serde_json::to_vec(&RECENT_LINES.read(query))).await;
+        Ok(encoded.map_err(PeerRefusal::failed)?.map_err(PeerRefusal::failed)?.into())
+    }
+
     /// Answers the question of another node.
     pub(crate) async fn answer(self) -> Result<Bytes, PeerRefusal> {
         let reading = self.read().await;
@@ -140,6 +154,14 @@ impl ReadingCollector {
             return self.own.settings();
         }
         let answer = self.peers.call(member, SETTINGS, Bytes::new(), ANSWER_TIMEOUT);
+        Ok(serde_json::from_slice(&answer.await?)?)
+    }
+
+    pub(crate) async fn log_lines(&self, member: NodeId, query: LogQuery) -> anyhow::Result<NodeLog> {
+        if member == self.own.raft.id() {
+            return Ok(RECENT_LINES.read(query));
+        }
+        let answer = self.peers.call(member, LOG_LINES, serde_json::to_vec(&query)?.into(), LOG_TIMEOUT);
         Ok(serde_json::from_slice(&answer.await?)?)
     }
 

@@ -21,7 +21,7 @@ use crate::cluster::control::ClusterControl;
 use crate::cluster::reports::{LEVEL, PeerReports};
 use crate::comparison::{Comparisons, TABLES};
 use crate::drafts::{self, DRAFTS};
-use crate::observe::readings::{OwnReading, READING, SETTINGS};
+use crate::observe::readings::{LOG_LINES, OwnReading, READING, SETTINGS};
 use crate::replica::LedgerReplica;
 use crate::validators::validator_links::ValidatorLinks;
 
@@ -35,6 +35,7 @@ pub fn peer_methods() -> impl Iterator<Item = PeerMethod> {
         LEVEL,
         READING,
         SETTINGS,
+        LOG_LINES,
         TABLES,
         DRAFTS,
     ])
@@ -111,6 +112,9 @@ impl PeerService for NodeService {
         }
         if method == SETTINGS {
             return future::ready(self.reading.answer_with_settings()).boxed();
+        }
+        if method == LOG_LINES {
+            return self.reading.clone().answer_with_log_lines(from.node_id, body).boxed();
         }
         if method == TABLES {
             return Arc::clone(&self.comparisons).answer(body).boxed();

@@ -277,7 +277,8 @@ impl LinkTask {
         self.endpoint.observer.failed(Some(self.node), Direction::Outbound, kind);
         let delay = self.delay();
         let (peer, lane) = (self.node, self.lane.as_str());
-        if self.logged.is_new(self.lane, kind) {
+        // A node that was removed says so once, for all its peers.
+        if self.logged.is_new(self.lane, kind) && kind != FailureKind::NotAdmitted {
             warn!(%peer, lane, error = %ErrorChain(&error), "peer unreachable");
         } else {
             debug!(%peer, lane, error = %ErrorChain(&error), ?delay, "peer still unreachable");

@@ -8,13 +8,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_peers::{NodeId, PeerError};
+use aegis_peers::{FailureKind, NodeId, PeerError};
 use futures::future::join_all;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
+use crate::apply::roster::Roster;
 use crate::clock::Clock;
 use crate::clock::check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
@@ -47,6 +48,7 @@ pub(crate) struct LeaderCheck {
     /// The leader's lease. A check can take three round trips, so it waits for two leases.
     pub(crate) lease: Duration,
     pub(crate) leader_access: LeaderAccess,
+    pub(crate) roster: Arc<Roster>,
     pub(crate) barriers: ReadBarriers,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) offsets: Arc<ClockOffsets>,
@@ -88,11 +90,7 @@ impl LeaderCheck {
                 continue;
             }
             if confirmed_at.elapsed() >= LOST_AFTER {
-                let (answering, silent) = self.ask_voters().await;
-                self.publish(Some(Leaderless {
-                    lost_at: confirmed_at,
-                    ..Leaderless::new(confirmed_ms, answering, silent)
-                }));
+                self.publish(Some(Leaderless { lost_at: confirmed_at, ..self.ask_voters(confirmed_ms).await }));
             }
             sleep(RETRY_INTERVAL).await;
         }
@@ -101,6 +99,11 @@ impl LeaderCheck {
     fn publish(&self, found: Option<Leaderless>) {
         self.leaderless.send_if_modified(|previous| {
             match (&*previous, &found) {
+                (_, Some(found)) if found.is_removed => {
+                    if !previous.as_ref().is_some_and(|it| it.is_removed) {
+                        tracing::error!(target: LOG_TARGET, "this node was removed from the cluster");
+                    }
+                }
                 (None, Some(found)) => {
                     tracing::error!(
                         target: LOG_TARGET,
@@ -118,28 +121,44 @@ impl LeaderCheck {
         });
     }
 
-    /// Returns the voters that answer, and those that do not.
-    async fn ask_voters(&self) -> (BTreeSet<NodeId>, BTreeSet<NodeId>) {
+    async fn ask_voters(&self, since_ms: u64) -> Leaderless {
         let voters: Vec<NodeId> = {
             let metrics = self.leader_access.core.metrics();
             let metrics = metrics.borrow_watched();
             let voters = metrics.membership_config.membership().voter_ids();
             voters.map(node_id).collect()
         };
-        let answers = join_all(voters.iter().map(|voter| self.answers(*voter))).await;
-        let (answering, silent): (Vec<_>, Vec<_>) = voters.into_iter().zip(answers).partition(|(_, answers)| *answers);
-        let ids = |voters: Vec<(NodeId, bool)>| voters.into_iter().map(|(id, _)| id).collect();
-        (ids(answering), ids(silent))
+        let answers = join_all(voters.iter().map(|voter| self.ask(*voter))).await;
+        let with = |wanted| {
+            BTreeSet::from_iter(voters.iter().zip(&answers).filter(|(_, it)| **it == wanted).map(|(id, _)| *id))
+        };
+        let (answering, rejecting) = (with(VoterAnswer::Answers), with(VoterAnswer::Rejects));
+        let own = self.leader_access.id;
+        // A node may never get the entry that removes it. It then believes most of the voters that answer.
+        let accepting = answering.iter().filter(|it| it.get() != own).count();
+        let is_removed = self.roster.removed_members().contains(&own) || rejecting.len() > accepting;
+        Leaderless { is_removed, ..Leaderless::new(since_ms, answering, &with(VoterAnswer::Silent) | &rejecting) }
     }
 
-    /// Returns true if a voter answers. To find out, asks it to confirm that it has applied the first log entry.
-    async fn answers(&self, voter: NodeId) -> bool {
+    /// Asks a voter to confirm that it has applied the first log entry.
+    async fn ask(&self, voter: NodeId) -> VoterAnswer {
         if voter.get() == self.leader_access.id {
-            return true;
+            return VoterAnswer::Answers;
         }
         let question = wire::encode(&AwaitApplied::V1 { index: 0 });
-        let answer = self.leader_access.peers.call(voter, APPLIED, question, self.lease).await;
-        // A voter that refuses the request is running too.
-        matches!(answer, Ok(_) | Err(PeerError::Refused { .. }))
+        match self.leader_access.peers.call(voter, APPLIED, question, self.lease).await {
+            Err(error) if error.kind() == FailureKind::NotAdmitted => VoterAnswer::Rejects,
+            // A voter that refuses the request is running too.
+            Ok(_) | Err(PeerError::Refused { .. }) => VoterAnswer::Answers,
+            Err(_) => VoterAnswer::Silent,
+        }
     }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum VoterAnswer {
+    Answers,
+    /// The voter says that this node is no member.
+    Rejects,
+    Silent,
 }

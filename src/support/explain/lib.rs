@@ -40,10 +40,10 @@ pub use aegis_answers::proposals::SECRET_VOTE;
 pub use cluster::bottleneck::bottleneck;
 pub use cluster::comparison::{named_nodes, tables_differ};
 pub use cluster::diagnosis::{
-    ApiFault, DISK_FREE, Diagnosis, Examination, Finding, SNAPSHOT_REFUSALS, diagnose_incarnations, diagnose_liar,
-    diagnosed_metrics, lost_quorum_remedy, missing_deciders, new_node, read_metrics,
+    ApiFault, DISK_FREE, Diagnosis, Examination, Finding, diagnosed_metrics, lost_quorum_remedy, missing_deciders,
+    new_node, read_metrics,
 };
-pub use cluster::{ClusterHealth, cluster_health};
+pub use cluster::health::ClusterHealth;
 pub use effect::DocumentEffect;
 pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;

@@ -7,6 +7,11 @@ use crate::percent::exact_percent;
 
 /// Writes "at least" or "more than", and a share. The next number after a common share stands for more than that share.
 pub(crate) fn share_text(comparison: ShareComparison, share: Ratio) -> Text {
+    share_with_number(comparison, share).0
+}
+
+/// Also returns whether the share is plural, like "two thirds".
+pub(crate) fn share_with_number(comparison: ShareComparison, share: Ratio) -> (Text, bool) {
     let names = [
         ((1, 2), t!("share-half")),
         ((2, 3), t!("share-two-thirds")),
@@ -15,19 +20,20 @@ pub(crate) fn share_text(comparison: ShareComparison, share: Ratio) -> Text {
     ];
     let named = names.into_iter().find_map(|((part, whole), name)| {
         match share.ppb().0.checked_sub(Ppb::fraction(part, whole).0)? {
-            0 if share.is_reached_by(part, whole) => Some((comparison, name)),
-            0 | 1 => Some((ShareComparison::MoreThan, name)),
+            0 if share.is_reached_by(part, whole) => Some((comparison, name, part > 1)),
+            0 | 1 => Some((ShareComparison::MoreThan, name, part > 1)),
             _ => None,
         }
     });
-    let (comparison, share) = named.unwrap_or_else(|| match share.to_string() {
-        fraction if fraction.contains('/') => (comparison, fraction.to_text()),
-        _ => (comparison, exact_percent(share.ppb())),
+    let (comparison, share, is_plural) = named.unwrap_or_else(|| match share.to_string() {
+        fraction if fraction.contains('/') => (comparison, fraction.to_text(), false),
+        _ => (comparison, exact_percent(share.ppb()), false),
     });
-    match comparison {
+    let text = match comparison {
         ShareComparison::AtLeast => t!("share-at-least", share),
         ShareComparison::MoreThan => t!("share-more-than", share),
-    }
+    };
+    (text, is_plural)
 }
 
 /// Names the share that a policy's own method needs.

@@ -12,7 +12,7 @@ use aegis_ledger::{
 use crate::labels::OptionLabels;
 use crate::percent::TRUNCATION_PPB;
 pub use crate::percent::{percent, percent_beside};
-use crate::requirement::{share_text, support_of_present};
+use crate::requirement::{share_with_number, support_of_present};
 use crate::rules::{lacking_support, rules};
 use crate::secret::{ignored_delegations, repeated_round};
 
@@ -98,9 +98,8 @@ fn support_with(results: &ProposalResults, mentions_abstentions: bool) -> Option
     }
     let requirement = requirement(results)?;
     let needed = needed_at_turnout(results, requirement).unwrap_or_else(|| {
-        let share = share_text(requirement.comparison, requirement.share);
-        // Only "thirds", "quarters" and "fifths" are plural.
-        if share.to_string().ends_with('s') { t!("result-needed", share) } else { t!("result-is-needed-share", share) }
+        let (share, is_plural) = share_with_number(requirement.comparison, requirement.share);
+        if is_plural { t!("result-needed", share) } else { t!("result-is-needed-share", share) }
     });
     let shares = match (requirement.of, DecidingShares::of(results)) {
         (ShareBase::Electors, _) => return Some(t!("result-everybody-who-may")),

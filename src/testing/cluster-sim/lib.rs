@@ -25,6 +25,7 @@ pub mod faults;
 mod founding;
 pub mod invariants;
 pub mod lies;
+pub mod obedience;
 pub mod order;
 pub mod plan;
 pub mod pretender;

@@ -1,6 +1,8 @@
 //! What a node logs, for people and for machines.
 
 use std::os::unix::fs::PermissionsExt as _;
+use std::process::Stdio;
+use std::time::Duration;
 
 use reqwest::StatusCode;
 use serde_json::Value;
@@ -118,5 +120,46 @@ fn log_lines_of_a_node_name_their_targets() {
                 );
             }
         }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_operator_traces_a_refused_vote_and_reads_debug_lines_without_a_restart() {
+    let cluster = Cluster::start(3).await;
+    cluster.register(1, 2).await;
+    let ballot = cluster.propose(1, "Roof").await;
+    cluster.settled().await;
+    let (_, refusal) = cluster.post(3, "/votes", &ballot.vote(7, "for")).await;
+    let code = refusal["code"].as_str().unwrap();
+
+    let recent = cluster.cli_ok(&["cluster", "logs", "--recent"]);
+    let traced = |words: &str| recent.lines().find(|it| it.contains(words)).unwrap_or_else(|| panic!("{recent}"));
+    let refused = traced("ballot refused");
+    assert!(refused.starts_with("node-3 ") && refused.ends_with("proposal=prop_1 voter=a7"), "{refused}");
+    assert!([refused, traced("route=/votes")].iter().all(|it| it.contains(&format!(" code={code} "))), "{recent}");
+
+    let mut follower = cluster.cli_command(&["cluster", "logs", "--level", "debug", "--for", "2s"]);
+    let mut follower = follower.stdout(Stdio::piped()).spawn().unwrap();
+    while follower.try_wait().unwrap().is_none() {
+        for node in 1..=3 {
+            cluster.status(node).await;
+        }
+        tokio::time::sleep(Duration::from_millis(200)).await;
+    }
+    let followed = String::from_utf8(follower.wait_with_output().unwrap().stdout).unwrap();
+    for node in 1..=3 {
+        let mut own = followed.lines().filter(|it| it.starts_with(&format!("node-{node} ")));
+        assert!(own.any(|it| it.contains(" DEBUG aegis::http")), "{followed}");
+        assert!(!read(&cluster.log(node)).contains(" DEBUG "));
+    }
+    assert!(!followed.contains("ballot refused") && !followed.contains(" h2::"), "{followed}");
+
+    let file = cluster.dir.path().join("bundle.json");
+    cluster.cli(&["doctor", "--bundle", file.to_str().unwrap()]);
+    let bundle: Value = serde_json::from_str(&read(&file)).unwrap();
+    assert!(bundle["nodes"][2]["log"].to_string().contains("voter=a7"), "{bundle}");
+    assert!(bundle["nodes"][2]["settings"]["storage.dir"].is_string(), "{bundle}");
+    for secret in [cluster.token.clone(), aegis_crypto::Digest::of(&cluster.token).to_string()] {
+        assert!(!read(&file).contains(&secret) && !followed.contains(&secret));
     }
 }

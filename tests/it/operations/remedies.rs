@@ -34,6 +34,8 @@ macro_rules! pasted_by {
                 // The scenarios `p1_…` and `op3_…` set a node back, and restore twice.
                 RemedyCommand::RotateKey { .. } => "RotateKey",
                 RemedyCommand::RestoreOldData { .. } => "RestoreOldData",
+                // The simulated operator in `obedience` pastes it.
+                RemedyCommand::RestoreSnapshot => "RestoreSnapshot",
             }
         }
 

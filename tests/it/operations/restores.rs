@@ -125,7 +125,7 @@ async fn a_restore_ends_again_what_was_ended_after_the_backup() {
     eventually("only the third seat is silent", async || (silent().await? == ["node-3"]).then_some(())).await;
     eventually("the status shows the silent seat", async || {
         let status = four.ok(&["status"]);
-        status.contains("\nSILENT     node-3").then_some(())
+        status.contains("signs for the committee's seat node-3").then_some(())
     })
     .await;
     let command = output.split("aegis committee rotate-key node-3 ").nth(1).unwrap();

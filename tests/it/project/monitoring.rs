@@ -2,12 +2,10 @@
 //! guide must explain both.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::process::Command;
 
 use aegis_api::metrics::NAMES;
 
-use crate::project::paths::sources;
 use crate::support::files::{project, read};
 use crate::support::monitoring::{PanelQuery, array, dashboards, items, panel_queries, yaml};
 
@@ -166,23 +164,6 @@ fn the_guide_lists_every_metric_and_no_other() {
             .filter(|name| is_ours(name))
             .collect();
         assert_eq!(listed, names);
-    }
-}
-
-#[test]
-fn the_manual_lists_every_alarm_and_no_other() {
-    let page = read("docs/reference/alarms.md");
-    let cells = page.lines().filter_map(|line| line.split('|').nth(1));
-    let listed: BTreeSet<_> = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect();
-    let files = sources(&project("src")).into_iter();
-    let code: String =
-        files.map(|file| fs::read_to_string(file).unwrap()).filter(|code| code.contains("Alarm::new(")).collect();
-    let calls = code.split("Alarm::new(\"").skip(1);
-    let raised: BTreeSet<_> = calls.filter_map(|call| call.split('"').next()).collect();
-    assert!(raised.len() > 20, "only {raised:?} were found");
-    assert_eq!(Vec::from_iter(raised.difference(&listed)), [&""; 0]);
-    for alarm in listed {
-        assert!(code.contains(&format!("\"{alarm}\"")), "no {alarm}");
     }
 }
 

@@ -300,9 +300,13 @@ impl Cluster {
 
     /// Runs a command against this cluster as its administrator.
     pub fn cli(&self, args: &[&str]) -> std::process::Output {
+        self.cli_command(args).output().unwrap()
+    }
+
+    pub fn cli_command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(bin());
-        command.env("AEGIS_ENDPOINT", self.endpoints()).env("AEGIS_TOKEN_FILE", self.token_file());
-        command.args(args).output().unwrap()
+        command.env("AEGIS_ENDPOINT", self.endpoints()).env("AEGIS_TOKEN_FILE", self.token_file()).args(args);
+        command
     }
 
     pub fn cli_ok(&self, args: &[&str]) -> String {

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use aegis_answers::cluster::NodeSettings;
+use aegis_answers::cluster::{LogLevel, NodeLog, NodeLogLine, NodeSettings};
 use aegis_api::*;
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::{CallFailure, DraftCluster, Drafting};
@@ -369,7 +369,7 @@ impl Backend for TestNode {
             removed_members: Vec::new(),
             free_bytes: 1 << 40,
             disk_encryption: "none",
-            alarms: vec![Alarm::new("test", "an alarm")],
+            alarms: vec![Alarm::new(aegis_answers::Condition::LowSpace, "an alarm")],
             backup: None,
             is_contradicted: false,
             version: "0.0.0".to_owned(),
@@ -394,6 +394,16 @@ impl Backend for TestNode {
             authorities: Vec::new(),
             certificate: None,
         })))
+    }
+
+    fn log_lines(
+        &self,
+        _: Option<NodeNumber>,
+        level: LogLevel,
+        from: Option<u64>,
+    ) -> BoxFuture<'_, Result<NodeLog, ChangeError>> {
+        let line = NodeLogLine { time: jiff::Timestamp::UNIX_EPOCH, level, text: "a line".to_owned() };
+        Box::pin(std::future::ready(Ok(NodeLog { lines: vec![line], next: from.unwrap_or(0) + 1, is_cut: false })))
     }
 
     fn seat(&self) -> Option<SeatStanding> {

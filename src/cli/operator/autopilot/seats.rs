@@ -10,8 +10,8 @@ use aegis_ledger::SeatName;
 use aegis_offline::folder::Register;
 
 use crate::connection::context::Context;
-use crate::operator::doctor::remedies::OperatorShell;
 use crate::operator::key_history::KeyHistory;
+use crate::operator::operator_shell::OperatorShell;
 use crate::operator::proposed_keys::proposed_keys;
 use crate::terminal::failure::Failure;
 

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use super::seat_machines::SeatMachines;
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::operator::doctor::remedies::OperatorShell;
+use crate::operator::operator_shell::OperatorShell;
 use crate::operator::proposed_keys::{open_proposals, parse};
 use crate::operator::tolerance::tolerance;
 use crate::terminal::console::plain;

@@ -1,10 +1,10 @@
 //! Finds out why a replacement makes no progress.
 
+use aegis_answers::Condition;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::ClusterStatus;
 use aegis_client::Client;
 use aegis_client::readings::PATIENCE;
-use aegis_explain::SNAPSHOT_REFUSALS;
 
 use super::Task;
 use crate::connection::context::Context;
@@ -12,8 +12,8 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
 /// Returns true if a node with this alarm cannot catch up without an operator's help.
-fn is_blocking(alarm: &str) -> bool {
-    SNAPSHOT_REFUSALS.contains(&alarm) || matches!(alarm, "low_space" | "history_forked")
+fn is_blocking(alarm: Condition) -> bool {
+    Condition::SNAPSHOT_REFUSALS.contains(&alarm) || matches!(alarm, Condition::LowSpace | Condition::HistoryForked)
 }
 
 /// Fails with the reason why a step has lasted as long as `--timeout`. Only prints a note if the new node may be receiving
@@ -56,8 +56,8 @@ pub(super) async fn explain(
         readings.iter().filter(move |it| Some(NodeNumber(it.id)) == id).flat_map(|it| &it.alarms)
     };
     let alarms = own.iter().flat_map(|own| &own.alarms).chain(of(Some(new)));
-    let mut alarms = alarms.filter(|alarm| is_blocking(&alarm.code));
-    let of_leader = cluster.alarms.iter().chain(of(cluster.leader)).find(|it| it.code == "snapshot_not_written");
+    let mut alarms = alarms.filter(|alarm| alarm.code.known().is_some_and(is_blocking));
+    let of_leader = cluster.alarms.iter().chain(of(cluster.leader)).find(|it| it.code == Condition::SnapshotNotWritten);
     match alarms.next().or(of_leader) {
         Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),
         None => {

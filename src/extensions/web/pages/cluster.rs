@@ -4,7 +4,6 @@ mod activity;
 mod nodes;
 mod seats;
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_answers::node::ClusterStatus;
@@ -67,7 +66,8 @@ struct FindingRow {
 
 impl From<&Finding> for FindingRow {
     fn from(finding: &Finding) -> Self {
-        let remedy = sentence(&finding.remedy);
+        let explanation = finding.explanation().map_or_else(String::new, |it| format!(" {it}"));
+        let remedy = sentence(&finding.remedy) + &explanation;
         let parts = remedy.split('`').map(str::to_owned);
         Self {
             node: finding.node.as_ref().map_or_else(|| t!("cluster-cluster"), Text::verbatim),
@@ -93,16 +93,7 @@ impl Picture {
             (decision, certainty)
         });
         let now = Timestamp::now();
-        let examination = Examination {
-            proposed_keys: &BTreeMap::new(),
-            status,
-            nodes: &readings,
-            committee: committee.as_ref(),
-            api_faults: &BTreeMap::new(),
-            unused_id: None,
-            now,
-        };
-        let diagnosis = examination.diagnose();
+        let diagnosis = Examination::new(status.clone(), readings.clone(), committee.clone(), now).diagnose();
         let feed = PartsFeed { address: format!("/{CLUSTER_PAGE}"), version: now.as_millisecond().to_string() };
         Ok(Self {
             findings: diagnosis.causes().map(Into::into).collect(),

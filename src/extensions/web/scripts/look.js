@@ -1,6 +1,7 @@
 // Helps an owner to choose a colour, and turns any picture into a logo that the ledger accepts.
 
 import { showState } from './reading.js';
+import { shownProblems } from './refusals.js';
 
 // Pages show a logo at about a quarter of this height, so it stays sharp on every screen.
 const LOGO_HEIGHT_MAX = 160;
@@ -62,9 +63,8 @@ function enableColour(swatch) {
   swatch.hidden = false;
   colour.addEventListener('input', showColour);
   swatch.addEventListener('input', () => { colour.value = swatch.value; });
-  // The English refusal of a pale colour ends with a readable one.
   new MutationObserver(() => {
-    darker.value = refusal.dataset.detail?.match(/#[0-9a-f]{6}$/)?.[0] ?? '';
+    darker.value = shownProblems.get(refusal)?.arguments?.colour ?? '';
     darker.hidden = !darker.value;
   }).observe(refusal, { childList: true });
   // The button submits the form afterwards.

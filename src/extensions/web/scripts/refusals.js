@@ -13,6 +13,9 @@ const TRANSLATION_MS = 3_000;
 /** @type {WeakMap<Problem, Promise<string | undefined>>} */
 const translations = new WeakMap();
 
+/** @type {WeakMap<HTMLElement, Problem>} */
+export const shownProblems = new WeakMap();
+
 /** @param {Problem} problem */
 async function translate({ message, reason, arguments: values }) {
   if (message || !reason || LANGUAGE === 'en') {
@@ -23,7 +26,7 @@ async function translate({ message, reason, arguments: values }) {
 }
 
 /**
- * Writes the sentence of a problem into an element. `data-detail` gets the English one, for other scripts.
+ * Writes the sentence of a problem into an element.
  * @param {HTMLElement} element
  * @param {Problem} problem
  */
@@ -31,10 +34,10 @@ export async function writeRefusal(element, problem) {
   const { detail = '' } = problem;
   const translation = translations.get(problem) ?? translate(problem).catch(() => undefined);
   translations.set(problem, translation);
-  element.dataset.detail = detail;
+  shownProblems.set(element, problem);
   const words = await translation;
   // A later refusal may have taken the place of this one.
-  if (element.dataset.detail === detail) {
+  if (shownProblems.get(element) === problem) {
     element.lang = words ? LANGUAGE : 'en';
     element.textContent = (words || detail).replaceAll('`', '');
   }

@@ -7,7 +7,7 @@
 mod protocol;
 mod seats;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -18,7 +18,7 @@ use aegis_config::AutopilotConfig;
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Level, codec};
 use aegis_locks::Mutex;
-use aegis_peers::{FailureKind, NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
+use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::{RaftMemberRole, RaftNode};
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -69,8 +69,6 @@ pub(crate) struct PeerReports {
     known: Level,
     autopilot: AutopilotConfig,
     last_reports: Mutex<BTreeMap<NodeId, LastReport>>,
-    /// The members that have refused the last question, because this node was removed.
-    refusing: Mutex<BTreeSet<NodeId>>,
     pub(crate) contacts: Arc<Contacts>,
 }
 
@@ -87,17 +85,8 @@ impl PeerReports {
             known: config.known_level(),
             autopilot: config.autopilot.clone(),
             last_reports: Mutex::default(),
-            refusing: Mutex::default(),
             contacts: Arc::default(),
         }
-    }
-
-    /// A node may never get the entry that removes it. It then believes most of the members that answer.
-    pub(crate) fn is_removed(&self) -> bool {
-        let (own, answers) = (self.raft.id(), self.level_answers());
-        let accepting = answers.iter().filter(|(id, answer)| *id != own && answer.is_some());
-        let refusing = answers.iter().filter(|(id, _)| self.refusing.lock().contains(id));
-        self.raft.removed_members().contains(&own.get()) || refusing.count() > accepting.count()
     }
 
     /// Returns what each member last said about the level.
@@ -224,10 +213,6 @@ impl PeerReports {
         let reply = self.peers.call(node, LEVEL, encode(&Question::V3(kind, nonce)), ANSWER_TIMEOUT).await;
         let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
         self.contacts.record(node, answered.then(|| asked_at.elapsed()));
-        match reply.as_ref().map_err(PeerError::kind) {
-            Err(FailureKind::NotAdmitted) => self.refusing.lock().insert(node),
-            _ => self.refusing.lock().remove(&node),
-        };
         let (report, key, sync_ms) = match reply.as_ref().map(|reply| codec::decode(reply, "answer about the level")) {
             Ok(Ok(LevelReply::V3 { level, standby, sync_ms, presence })) => {
                 let key = presence.filter(|_| is_fresh).and_then(|it| self.seats.verify(node, nonce, &it));

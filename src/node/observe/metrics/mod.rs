@@ -1,6 +1,7 @@
 //! The metrics of a node. Its parts report to observers, and a task samples what no event updates.
 
 mod committee;
+mod findings;
 mod flagged;
 mod forecast;
 pub(crate) mod gauges;
@@ -17,6 +18,7 @@ mod storage;
 mod syncs;
 pub(crate) mod values;
 
+pub(crate) use findings::watch_findings;
 pub(crate) use ledger::LedgerMetrics;
 pub use observers::Observers;
 pub(crate) use raft::snapshot_written;

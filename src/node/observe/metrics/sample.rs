@@ -1,9 +1,10 @@
 //! Metrics that are sampled every second, because no event updates them.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::{Duration, Instant, SystemTime};
 
+use aegis_answers::Condition;
 use aegis_answers::node::Alarm;
 use aegis_api::metrics::{self as catalogue, Exporter, NO_VALUE};
 use aegis_crypto::SeatNo;
@@ -24,6 +25,7 @@ use super::syncs::{LongestSync, RecentSyncs};
 use super::values::{count, flag, set_time, value};
 use crate::observe::founding::{self, WorkingCommittee};
 use crate::observe::targets;
+use crate::panics::end_with;
 
 const SAMPLE_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -106,7 +108,7 @@ async fn watch_state(sources: &Sources) {
                 target: targets::SAMPLES, error = format!("{error:#}"),
                 "metrics are missing"
             ),
-            Err(error) => tracing::warn!(target: targets::SAMPLES, %error, "metrics are missing"),
+            Err(error) => end_with(error),
         }
     }
 }
@@ -171,7 +173,7 @@ struct Sampler {
     recent_syncs: RecentSyncs,
     committee: CommitteeMetrics,
     /// The codes of the alarms that have been raised.
-    alarms: HashSet<String>,
+    alarms: BTreeSet<Condition>,
     /// Peers for which the lag is shown as a metric.
     peers: Vec<String>,
 }
@@ -197,7 +199,7 @@ impl Sampler {
             recent_syncs: RecentSyncs::default(),
             committee: CommitteeMetrics::default(),
             // This metric exists even before the alarm is first raised.
-            alarms: HashSet::from(["low_space".to_owned()]),
+            alarms: BTreeSet::from([Condition::LowSpace]),
             peers: Vec::new(),
         }
     }
@@ -217,10 +219,10 @@ impl Sampler {
     }
 
     fn show_alarms(&mut self, raised: &[Alarm]) {
-        self.alarms.extend(raised.iter().map(|alarm| alarm.code.clone()));
+        self.alarms.extend(raised.iter().filter_map(|alarm| alarm.code.known()));
         for code in &self.alarms {
             let is_raised = raised.iter().any(|alarm| alarm.code == *code);
-            let alarm = catalogue::ALARM.with([("code", &**code)]);
+            let alarm = catalogue::ALARM.with([("code", code.code())]);
             alarm.set(flag(is_raised));
         }
     }
@@ -233,6 +235,7 @@ impl Sampler {
 
     fn sample_raft(&mut self, raft: &RaftNode) {
         let status = raft.status();
+        catalogue::MEMBERS.with([]).set(count(status.members.len()));
         let leads = status.leader == Some(status.id);
         self.is_leader.set(flag(leads));
         self.term.set(value(status.term));

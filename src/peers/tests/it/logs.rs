@@ -103,8 +103,6 @@ async fn a_rejected_peer_is_logged_as_a_warning_once() {
     let peers = cluster.peers_to(2, &server);
     let (inbound, kind) = (Direction::Inbound, FailureKind::NotAdmitted);
     failures(&server.counts, inbound, kind, 20).await;
-    let mut told = warnings();
-    told.sort();
-    assert_eq!(told, ["peer rejected", "peer unreachable"]);
+    assert_eq!(warnings(), ["peer rejected"]);
     drop(peers);
 }

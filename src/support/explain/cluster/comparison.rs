@@ -1,5 +1,6 @@
 //! Describes a comparison of the nodes' tables.
 
+use aegis_answers::Condition;
 use aegis_answers::cluster::TablesComparison;
 use aegis_answers::node::Alarm;
 
@@ -36,7 +37,7 @@ pub fn tables_differ(comparison: &TablesComparison) -> Option<Alarm> {
         "no majority agrees, so find out which nodes are right and replace the others".to_owned()
     };
     let remedy = format!("{remedy} (see \"Compare the nodes\" in docs/operations/problems.md)");
-    Some(Alarm::new("tables_differ", problem).with_remedy(remedy))
+    Some(Alarm::new(Condition::TablesDiffer, problem).with_remedy(remedy))
 }
 
 #[cfg(test)]

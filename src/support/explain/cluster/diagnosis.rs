@@ -1,32 +1,36 @@
 //! Finds what is wrong with a cluster, and says how to fix it.
+//!
+//! [`Examination::diagnose`] is the only diagnosis: the doctor, `aegis status`, the page `/cluster` and the metric
+//! `aegis_finding` all call it. Each module adds findings, and none removes one. The [table of conditions](Condition)
+//! says which are urgent, and which explain others.
 
 mod clock;
 mod committee;
+mod finding;
+mod history;
 mod incarnations;
-mod liar;
 mod limits;
 mod machine;
 mod members;
 mod metrics;
 mod readiness;
+mod restore;
 mod settings;
 mod votes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Hindrance, Member};
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_answers::{Condition, RemedyCommand};
+use aegis_language::t;
 use aegis_ledger::{ProposalNo, SeatName};
-use jiff::{SignedDuration, Timestamp, Unit};
-use serde::Serialize;
+use jiff::{SignedDuration, Timestamp};
 
-use crate::cluster::{ClusterHealth, health_without};
+use super::health::{ClusterHealth, health};
 pub use committee::lost_quorum_remedy;
-pub use incarnations::diagnose_incarnations;
-pub use liar::diagnose_liar;
-pub use limits::SNAPSHOT_REFUSALS;
+pub use finding::Finding;
 pub use members::new_node;
 pub use metrics::{DISK_FREE, diagnosed_metrics, read_metrics};
 pub use votes::missing_deciders;
@@ -36,18 +40,22 @@ const DAY_S: f64 = 86_400.0;
 const BACKUP_DAYS: f64 = 2.0;
 
 /// The collected facts about a cluster.
-#[derive(Clone, Copy, Debug)]
-pub struct Examination<'a> {
+#[derive(Clone, Debug)]
+pub struct Examination {
     /// The status of one node, if possible of the leader.
-    pub status: &'a ClusterStatus,
-    /// The nodes that answered.
-    pub nodes: &'a [NodeReading],
+    pub status: ClusterStatus,
+    /// The members that answered.
+    pub nodes: Vec<NodeReading>,
     /// The seats and their nodes, if the cluster has a committee.
-    pub committee: Option<&'a CommitteeOverview>,
+    pub committee: Option<CommitteeOverview>,
+    /// The status of each endpoint and member of this cluster that has answered, in any incarnation.
+    pub endpoints: Vec<(String, ClusterStatus)>,
     /// The open votes on new keys that the administrator has proposed, by the names of their seats.
-    pub proposed_keys: &'a BTreeMap<SeatName, ProposalNo>,
+    pub proposed_keys: BTreeMap<SeatName, ProposalNo>,
     /// The nodes whose API should have answered and did not, by their numbers.
-    pub api_faults: &'a BTreeMap<u64, ApiFault>,
+    pub api_faults: BTreeMap<u64, ApiFault>,
+    /// What could not be read, and why.
+    pub gaps: Vec<(&'static str, String)>,
     /// A number that no node has had, if one is known.
     pub unused_id: Option<u64>,
     pub now: Timestamp,
@@ -71,107 +79,106 @@ pub struct Diagnosis {
     pub findings: Vec<Finding>,
 }
 
-/// Something that an operator should look at.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Finding {
-    /// A stable name for programs, like `node_silent`. An alarm keeps its own code.
-    pub code: String,
-    /// The node that it concerns, or `None` for the whole cluster.
-    pub node: Option<String>,
-    pub problem: String,
-    /// Since when there has been the problem, if that is known.
-    pub since: Option<Timestamp>,
-    /// The advice for the operator. Its commands come from [`RemedyCommand`].
-    pub remedy: String,
-    /// Whether the finding may only mean that the nodes have not yet told each other about a change.
-    #[serde(skip)]
-    pub is_provisional: bool,
-    /// Whether the finding only describes what the operator has chosen. The cluster is healthy with it.
-    #[serde(skip)]
-    pub is_note: bool,
-    /// The code of the finding that has the same cause, and includes this one. Only programs get both.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub part_of: Option<&'static str>,
-}
-
 impl Diagnosis {
-    /// Returns one finding for each cause.
+    /// Returns the findings that no other one explains, the most urgent first.
     pub fn causes(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| finding.part_of.is_none())
     }
+
+    /// Like [`Self::causes`], without notes.
+    pub fn problems(&self) -> impl Iterator<Item = &Finding> {
+        self.causes().filter(|finding| !finding.is_note)
+    }
 }
 
-impl Finding {
-    fn new(code: &str, problem: impl Into<String>, remedy: impl Into<String>) -> Self {
+impl Examination {
+    /// Collects what every node can tell about its cluster.
+    pub fn new(
+        status: ClusterStatus,
+        nodes: Vec<NodeReading>,
+        committee: Option<CommitteeOverview>,
+        now: Timestamp,
+    ) -> Self {
         Self {
-            code: code.to_owned(),
-            node: None,
-            problem: problem.into(),
-            since: None,
-            remedy: remedy.into(),
-            is_provisional: false,
-            is_note: false,
-            part_of: None,
+            status,
+            nodes,
+            committee,
+            endpoints: Vec::new(),
+            proposed_keys: BTreeMap::new(),
+            api_faults: BTreeMap::new(),
+            gaps: Vec::new(),
+            unused_id: None,
+            now,
         }
     }
 
-    fn on(self, node: &str) -> Self {
-        let node = Some(node.to_owned());
-        Self { node, ..self }
-    }
-
-    fn provisional(self, is_provisional: bool) -> Self {
-        Self { is_provisional, ..self }
-    }
-
-    fn since(self, since: Option<Timestamp>) -> Self {
-        let since = since.and_then(|since| since.round(Unit::Second).ok());
-        Self { since, ..self }
-    }
-}
-
-impl Examination<'_> {
-    /// Finds what needs attention, the most urgent things first.
     pub fn diagnose(&self) -> Diagnosis {
         // The nodes date everything by their own clocks.
         let ahead = clock::nodes_ahead(self);
-        let in_their_time = Examination { now: self.now.checked_add(ahead).unwrap_or(self.now), ..*self };
+        let in_their_time = Self { now: self.now.checked_add(ahead).unwrap_or(self.now), ..self.clone() };
         let findings = in_their_time.findings().into_iter().map(|finding| {
             let since = finding.since.and_then(|since| since.checked_sub(ahead).ok());
             finding.since(since.map(|since| since.min(self.now)))
         });
-        let findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
-        let problems = findings.iter().filter(|finding| !finding.is_note && finding.part_of.is_none()).count();
-        Diagnosis { health: health_without(self.status, &readiness::unreliable(self), problems), findings }
+        let mut findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
+        finding::relate(&mut findings);
+        committee::complete_remedies(self, &mut findings);
+        restore::complete_remedies(&mut findings);
+        Diagnosis { health: self.health(&findings), findings }
     }
 
     fn findings(&self) -> Vec<Finding> {
         let mut findings = members::findings(self);
-        let of_committee = committee::findings(self, &mut findings);
-        findings.extend(of_committee);
-        // Each node would report a silent one again, and a node that is cut off would report all others.
-        let has_silent_member = self.status.members.iter().any(Member::is_silent);
-        let is_news = |finding: &Finding| !has_silent_member || finding.code != "drafts_differ";
-        for node in self.nodes {
-            let found = machine::findings(node, self.now).into_iter().chain(limits::findings(node)).filter(is_news);
+        findings.extend(incarnations::finding(self));
+        findings.extend(history::findings(self));
+        findings.extend(committee::findings(self));
+        for node in self.nodes.iter().chain(&self.outsiders()) {
+            let alarms = node.alarms.iter().map(|alarm| Finding::of_alarm(alarm, &self.status));
+            let found = alarms.chain(machine::findings(node, self.now)).chain(limits::findings(node));
             findings.extend(found.map(|finding| finding.on(&node.name)));
         }
-        findings.extend(votes::halted(self.status));
-        findings.extend(votes::no_deciders(self.status));
+        findings.extend(votes::halted(&self.status));
+        findings.extend(votes::no_deciders(&self.status));
         findings.extend(self.backups());
         findings.extend(self.versions());
         findings.extend(self.level());
         findings.extend(settings::findings(self));
-        // Voters that all answer, and are too far apart to keep a leader, need no restore.
-        let mut voters = self.status.members.iter().filter(|member| member.votes());
-        if findings.iter().any(|it| it.code == "election_timeout_short") && voters.all(|it| self.reading(it).is_some())
-        {
-            findings.retain(|finding| finding.code != "no_leader");
-        }
-        liar::add_last_resort(&mut findings);
-        // A restart, which other remedies advise, would destroy the data of such a node.
-        findings.sort_by_key(|finding| finding.code != "files_lost");
+        findings.extend(self.gaps.iter().map(|(what, why)| {
+            let problem = format!("{what} could not be read: {why}");
+            Finding::new(Condition::NotExamined, problem, "ask again, or ask another node").provisional(true)
+        }));
         findings
+    }
+
+    fn health(&self, findings: &[Finding]) -> ClusterHealth {
+        let causes = findings.iter().filter(|it| it.part_of.is_none());
+        let broken = causes.clone().filter(|it| it.node.is_none()).find_map(|it| match it.code.known()? {
+            Condition::IncarnationEnded | Condition::IncarnationsRival => {
+                Some(ClusterHealth::broken(t!("cluster-forked"), t!("cluster-forked")))
+            }
+            Condition::HistoryForked => Some(ClusterHealth::broken(t!("cluster-forked"), t!("cluster-fork-detail"))),
+            Condition::TakenOver | Condition::EntryUnreadable | Condition::ClusterSetBack => {
+                Some(ClusterHealth::broken(t!("cluster-fork-detail"), t!("cluster-fork-detail")))
+            }
+            _ => None,
+        });
+        let problems = causes.filter(|it| !it.is_note).count();
+        broken.unwrap_or_else(|| health(&self.status, &readiness::unreliable(self), problems))
+    }
+
+    /// Returns the endpoints that answer, but are no members any more.
+    fn outsiders(&self) -> Vec<NodeReading> {
+        let statuses = self.endpoints.iter().map(|(_, status)| status);
+        let same = statuses.filter(|it| it.incarnation == self.status.incarnation);
+        same.filter(|it| self.status.member(it.node_id).is_none()).map(ClusterStatus::reading).collect()
+    }
+
+    fn voters(&self) -> impl Iterator<Item = &Member> + Clone {
+        self.status.members.iter().filter(|member| member.votes())
+    }
+
+    fn all_voters_answer(&self) -> bool {
+        self.voters().all(|member| self.reading(member).is_some())
     }
 
     fn reading(&self, member: &Member) -> Option<&NodeReading> {
@@ -180,7 +187,7 @@ impl Examination<'_> {
 
     /// Returns the command that creates a node on a new machine.
     fn new_node(&self, standby: bool) -> RemedyCommand<'_> {
-        new_node(self.status, self.unused_id, standby)
+        new_node(&self.status, self.unused_id, standby)
     }
 
     /// The highest value of a metric on any node.
@@ -206,14 +213,14 @@ impl Examination<'_> {
         };
         let save = RemedyCommand::SaveSnapshot;
         let remedy = format!("run {save}, or check the timer that does it");
-        Some(Finding::new("backup_old", problem, remedy).since(self.ago(age_s)))
+        Some(Finding::new(Condition::BackupOld, problem, remedy).since(self.ago(age_s)))
     }
 
     fn versions(&self) -> Option<Finding> {
         let versions = self.nodes.iter().map(|node| (node.version.clone(), node));
         let versions = differences(versions)?;
         Some(Finding::new(
-            "versions_differ",
+            Condition::VersionsDiffer,
             format!("the nodes run different versions: {versions}"),
             "install the newest version on all nodes, one after the other",
         ))
@@ -238,7 +245,8 @@ impl Examination<'_> {
             };
             let problem = format!("it cannot rise to the next level: {kept}");
             let answers = self.status.member(node).is_some_and(|member| !member.is_silent());
-            Finding::new("level_kept_back", problem, remedy).provisional(kept.reason == Hindrance::Silent && answers)
+            Finding::new(Condition::LevelKeptBack, problem, remedy)
+                .provisional(kept.reason == Hindrance::Silent && answers)
         })
     }
 

@@ -14,7 +14,12 @@ fn a_removed_node_says_so_and_is_not_believed() {
     cluster.raises(1, "node_removed");
     let status = cluster.cli_ok("status");
     assert!(status.contains("leader     node 2"), "{status}");
-    assert!(status.contains("node_removed: on node 1"), "{status}");
+    assert!(status.contains("node_removed on node-1"), "{status}");
+    cluster.run_for(seconds(20));
+    let complaints = cluster.lines(1, "").filter(|it| it.level == "ERROR" || it.message == "peer unreachable");
+    assert_eq!(Vec::from_iter(complaints.map(|it| &it.message)), ["this node was removed from the cluster"]);
+    let readiness = cluster.get_root(1, "/readyz").unwrap();
+    assert!(readiness.status == 503 && !readiness.text.contains("leader"), "{}", readiness.text);
     assert_eq!(cluster.cli_json("status")["leader"], 2);
 }
 

@@ -25,6 +25,7 @@ mod liars;
 mod lost_files;
 mod meetings;
 mod moments;
+mod obedience;
 mod recoveries;
 mod restores;
 mod results;

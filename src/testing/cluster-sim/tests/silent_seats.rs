@@ -78,7 +78,7 @@ fn a_change_that_stops_certificates_is_warned_of_and_named() {
         let diagnosis = cluster.doctor();
         assert!(diagnosis["summary"].as_str().unwrap().contains("certif"), "{diagnosis}");
         let diagnosis = diagnosis.to_string();
-        assert!(diagnosis.contains("give node-2 the seat's new key") && !diagnosis.contains("restore"), "{diagnosis}");
+        assert!(diagnosis.contains("move the key with the id") && !diagnosis.contains("restore"), "{diagnosis}");
         swap_key(cluster, 2);
         cluster.certificate(1, &decided);
     }

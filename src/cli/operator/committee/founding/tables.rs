@@ -5,6 +5,7 @@
 
 use std::time::Duration;
 
+use aegis_answers::Condition;
 use aegis_answers::cluster::TablesComparison;
 use aegis_client::Client;
 use aegis_crypto::claims::{FoundedSeat, FoundingClaims, TablesClaims};
@@ -27,7 +28,7 @@ pub(super) async fn to_accept(
 ) -> Result<Option<TablesClaims>, Failure> {
     let readings = client.readings().await?;
     let mut alarms = readings.nodes.iter().flat_map(|node| &node.alarms);
-    if !alarms.any(|alarm| alarm.code == "tables_unconfirmed") {
+    if !alarms.any(|alarm| alarm.code == Condition::TablesUnconfirmed) {
         return Ok(None);
     }
     context

@@ -37,7 +37,8 @@ export async function signIn({ agent, cluster, pair }) {
   });
   const answer = await postJson('/sign-in', { pass });
   if (answer.status === 401) {
-    if ((await answer.text()).includes('a former member')) {
+    // A proxy's refusal may be no JSON.
+    if ((await answer.json().catch(() => ({}))).reason === 'member_removed') {
       return 'removed';
     }
     return isClockWrong(answer) ? 'clock' : 'unknown-key';

@@ -1,5 +1,6 @@
 //! Compares the nodes' clocks with this machine's. The nodes cannot notice an error that all of them have.
 
+use aegis_answers::Condition;
 use aegis_answers::Time;
 use jiff::SignedDuration;
 
@@ -9,12 +10,12 @@ use super::{Examination, Finding};
 const DIFFERENCE_MIN: SignedDuration = SignedDuration::from_mins(1);
 
 /// Returns how far most nodes' clocks are ahead of this machine's, or zero if the difference is harmless.
-pub(super) fn nodes_ahead(examined: &Examination<'_>) -> SignedDuration {
+pub(super) fn nodes_ahead(examined: &Examination) -> SignedDuration {
     let mut times: Vec<_> = examined.nodes.iter().filter_map(|node| node.time).collect();
     times.sort_unstable();
     // If no node has reported its time, it is at least that of the last write, unless an alarm says otherwise.
     let mut alarms = examined.nodes.iter().flat_map(|node| &node.alarms);
-    let was_corrected = alarms.any(|alarm| alarm.code == "ledger_time_ahead");
+    let was_corrected = alarms.any(|alarm| alarm.code == Condition::LedgerTimeAhead);
     let written = examined.status.ledger_time.map(Time::timestamp);
     let written = written.filter(|time| *time > examined.now && !was_corrected);
     let time = times.get(times.len() / 2).copied().or(written);
@@ -33,7 +34,7 @@ pub(super) fn finding(ahead: SignedDuration) -> Option<Finding> {
     let direction = if ahead.is_negative() { "behind" } else { "ahead of" };
     (!ahead.is_zero()).then(|| {
         Finding::new(
-            "clocks_differ",
+            Condition::ClocksDiffer,
             format!("the nodes' clocks are {amount} {direction} this machine's"),
             "find out which clocks are wrong, and synchronise them with NTP; see \"Wrong clocks\" in \
              docs/operations/problems.md",

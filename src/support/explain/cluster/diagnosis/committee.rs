@@ -2,48 +2,56 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_answers::RemedyCommand;
-use aegis_answers::cluster::Member;
 use aegis_answers::committee::CommitteeOverview;
-use aegis_answers::node::{Alarm, ClusterStatus, NodeReading};
+use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_ledger::SeatName;
 
-use super::machine::has_alarm;
 use super::{Examination, Finding, metrics};
-use crate::cluster::spare_seats;
+use crate::cluster::quorums::{can_certify, silent_seat_count, spare_seats};
 
 /// A committee usually certifies a result within seconds.
 const UNCERTIFIED_S: f64 = 60.0;
 
-/// A seat that is silent with its node becomes part of that node's finding in `of_members`.
-pub(super) fn findings(examined: &Examination<'_>, of_members: &mut [Finding]) -> Vec<Finding> {
+pub(super) fn findings(examined: &Examination) -> Vec<Finding> {
     let mut findings = silent_seats(examined);
-    let seats = examined.status.committee.iter().flat_map(|committee| &committee.silent_seats);
-    for (seat, finding) in seats.zip(&mut findings) {
-        let is_cause = |it: &&mut Finding| it.code == "node_silent" && it.node.as_deref() == Some(seat.as_str());
-        if let Some(cause) = of_members.iter_mut().find(is_cause) {
-            cause.problem += ", so its seat in the committee does not sign";
-            if examined.status.leader.is_some() {
-                cause.remedy += &format!("; for the seat, {}", finding.remedy);
-            }
-            finding.part_of = Some("node_silent");
-        }
-    }
-    let part_of = lost_quorum_remedy(examined.status).map(|_| "seat_silent");
-    findings.extend(uncertified(examined).map(|finding| Finding { part_of, ..finding }));
-    for node in examined.nodes {
+    findings.extend(uncertified(examined));
+    for node in &examined.nodes {
         findings.extend(faults(node).map(|finding| finding.on(&node.name)));
     }
-    if let Some(committee) = examined.committee {
+    if let Some(committee) = &examined.committee {
         findings.extend(few_seats(examined, committee));
         findings.extend(dominant_zones(examined, committee));
     }
     findings
 }
 
+/// Adds what the cause of a silent seat must say about the seat.
+pub(super) fn complete_remedies(examined: &Examination, findings: &mut [Finding]) {
+    let status = &examined.status;
+    for seat in status.committee.iter().flat_map(|committee| &committee.silent_seats) {
+        let proposed = examined.proposed_keys.get(seat).filter(|_| lost_quorum_remedy(status).is_none());
+        let is_about_seat = |it: &&mut Finding| it.subject.as_deref().or(it.node.as_deref()) == Some(seat.as_str());
+        for cause in findings.iter_mut().filter(is_about_seat) {
+            match (cause.code.known(), proposed) {
+                (Some(Condition::SeatSilent | Condition::SeatSetBack), Some(id)) => {
+                    cause.remedy = format!("{id} proposes a new key for the seat; ask the agents to vote");
+                }
+                (Some(Condition::NodeSilent | Condition::NodeCutOff), _) => {
+                    cause.problem += ", so its seat in the committee does not sign";
+                    if status.leader.is_some() {
+                        cause.remedy += &format!("; for the seat, {}", remedy_of_silent_seat(status));
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+}
+
 /// Says what to do if so many seats are silent that the committee certifies nothing, not even a change of itself.
 pub fn lost_quorum_remedy(status: &ClusterStatus) -> Option<String> {
-    let missing = match spare_seats(status)? {
+    let missing = match spare_seats(status, silent_seat_count(status))? {
         0.. => return None,
         -1 => "one of the silent seats".to_owned(),
         spare => format!("{} of the silent seats", spare.unsigned_abs()),
@@ -55,9 +63,8 @@ pub fn lost_quorum_remedy(status: &ClusterStatus) -> Option<String> {
     ))
 }
 
-fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
-    let status = examined.status;
-    let remedy = match status.leader {
+fn remedy_of_silent_seat(status: &ClusterStatus) -> String {
+    match status.leader {
         // Without a leader, neither a vote nor the administrators can change the committee.
         None => "bring its node back".to_owned(),
         Some(_) => lost_quorum_remedy(status).unwrap_or_else(|| {
@@ -66,56 +73,28 @@ fn silent_seats(examined: &Examination<'_>) -> Vec<Finding> {
                 RemedyCommand::Autopilot
             )
         }),
-    };
+    }
+}
+
+fn silent_seats(examined: &Examination) -> Vec<Finding> {
+    let status = &examined.status;
     let silent = status.committee.iter().flat_map(|committee| &committee.silent_seats);
     let findings = silent.map(|seat| {
-        if let Some(id) = examined.proposed_keys.get(seat).filter(|_| lost_quorum_remedy(status).is_none()) {
-            let problem = format!("the committee's seat {seat} does not sign");
-            return Finding::new(
-                "seat_silent",
-                problem,
-                format!("{id} proposes a new key for it; ask the agents to vote"),
-            );
-        }
-        let names_seat =
-            |alarm: &Alarm| alarm.code == "seat_key_replaced" && alarm.detail.contains(&format!("seat {seat} "));
-        if let Some(node) = examined.nodes.iter().find(|node| node.alarms.iter().any(names_seat)) {
-            let problem = format!("the committee's seat {seat} does not sign");
-            return Finding::new("seat_silent", problem, format!("give {} the seat's new key", node.name));
-        }
         let holder = status.members.iter().find(|member| member.name == seat.as_str());
-        let refusing = refusing_nodes(examined, holder);
-        if !refusing.is_empty() {
-            let problem = format!("the committee's seat {seat} does not sign");
-            let remedy = format!("follow the advice on the tables of {}", refusing.join(", "));
-            return Finding::new("seat_silent", problem, remedy);
-        }
-        let problem = match holder.filter(|it| it.is_silent() && examined.reading(it).is_some()) {
-            Some(_) => {
-                format!("the node of the committee's seat {seat} does not answer the other nodes")
-            }
-            None => format!("no node that answers signs for the committee's seat {seat}"),
-        };
-        Finding::new("seat_silent", problem, &remedy)
+        let problem = format!("no node that answers signs for the committee's seat {seat}");
+        Finding::new(Condition::SeatSilent, problem, remedy_of_silent_seat(status))
+            .about(seat.as_str())
             .since(holder.and_then(|holder| holder.silent_since))
-            .provisional(may_be_held(examined, seat))
+            .provisional(may_be_held(examined, seat) && !examined.proposed_keys.contains_key(seat))
+            .cause_if(!can_certify(status, silent_seat_count(status)))
     });
     findings.collect()
 }
 
-/// Returns the nodes that may have the key of a silent seat, but do not sign with it. `holder` has the seat's name.
-fn refusing_nodes<'a>(examined: &Examination<'a>, holder: Option<&Member>) -> Vec<&'a str> {
-    let refusing = examined.nodes.iter().filter(|node| {
-        holder.is_none_or(|holder| holder.id.0 == node.id)
-            && (has_alarm(node, "tables_unconfirmed") || has_alarm(node, "history_forked"))
-    });
-    refusing.map(|node| node.name.as_str()).collect()
-}
-
 /// Returns true if a node that answers may have just taken this seat. Such a node seems to have no seat, or the
 /// committee's status already names it as the holder.
-fn may_be_held(examined: &Examination<'_>, name: &SeatName) -> bool {
-    let seats = examined.committee.map_or(&[][..], |committee| &committee.members);
+fn may_be_held(examined: &Examination, name: &SeatName) -> bool {
+    let seats = examined.committee.as_ref().map_or(&[][..], |committee| &committee.members);
     let mut answering = examined.status.members.iter().filter(|member| !member.is_silent());
     answering.any(|member| {
         let mut others = seats.iter().filter(|seat| seat.name != *name);
@@ -124,14 +103,14 @@ fn may_be_held(examined: &Examination<'_>, name: &SeatName) -> bool {
     })
 }
 
-fn uncertified(examined: &Examination<'_>) -> Option<Finding> {
+fn uncertified(examined: &Examination) -> Option<Finding> {
     // A node that is cut off waits for certificates that exist already.
     let mut nodes = examined.nodes.iter();
     let asked = nodes.find(|node| node.id == examined.status.node_id.0)?;
     let waiting_s = *asked.metrics.get(metrics::COMMITTEE_WAITING)?;
     (waiting_s > UNCERTIFIED_S).then(|| {
         Finding::new(
-            "uncertified",
+            Condition::Uncertified,
             "a result has been waiting for its certificate for more than a minute",
             format!("{} shows which seats are behind", RemedyCommand::CommitteeStatus),
         )
@@ -159,7 +138,7 @@ fn faults(node: &NodeReading) -> impl Iterator<Item = Finding> {
         disagreements.map(|seat| format!("seat {seat} has proposed a result that differs from its ledger"));
     alarms.chain(evidence).chain(disagreements).map(|problem| {
         Finding::new(
-            "validator_fault",
+            Condition::ValidatorFault,
             problem,
             "keep the node's data folder and log, and see \"AegisValidatorFault\" in docs/monitoring.md; this \
              finding stays until the node restarts",
@@ -167,7 +146,7 @@ fn faults(node: &NodeReading) -> impl Iterator<Item = Finding> {
     })
 }
 
-fn few_seats(examined: &Examination<'_>, committee: &CommitteeOverview) -> Option<Finding> {
+fn few_seats(examined: &Examination, committee: &CommitteeOverview) -> Option<Finding> {
     (committee.tolerates == 0 && examined.status.members.len() > 1).then(|| {
         let problem = format!(
             "its committee tolerates no dishonest member, since it has {} of the 4 seats that this needs",
@@ -176,13 +155,13 @@ fn few_seats(examined: &Examination<'_>, committee: &CommitteeOverview) -> Optio
         let remedy =
             format!("add seats; {} creates a node, and prints the command that gives it one", examined.new_node(false));
         let is_note = committee.seats_max.map_or(committee.epoch == 0, |seats| seats < 4);
-        Finding { is_note, ..Finding::new("committee_small", problem, remedy) }
+        Finding::new(Condition::CommitteeSmall, problem, remedy).note(is_note)
     })
 }
 
 /// Finds the zones whose loss leaves a committee without a quorum, if its seats are spread over several zones. Without
 /// zones, each host is one.
-fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> Vec<Finding> {
+fn dominant_zones(examined: &Examination, committee: &CommitteeOverview) -> Vec<Finding> {
     let mut zones: BTreeMap<&str, u8> = BTreeMap::new();
     let holders = committee.members.iter().filter_map(|seat| examined.status.member(seat.node?));
     let has_zones = holders.clone().any(|holder| holder.zone.is_some());
@@ -201,7 +180,7 @@ fn dominant_zones(examined: &Examination<'_>, committee: &CommitteeOverview) -> 
     let findings = dominant.map(|(zone, seats)| {
         let (place, then) = if has_zones { ("zone", ", and set their `autopilot.zone`") } else { ("host", "") };
         Finding::new(
-            "zone_dominates_committee",
+            Condition::ZoneDominatesCommittee,
             format!("the loss of {place} {zone} stops certifying: it has {seats} of {} seats", committee.n),
             format!("move nodes to further {place}s until no {place} has more than {spare} of the seats{then}"),
         )

@@ -1,7 +1,7 @@
 //! Finds problems of one node and its machine.
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::node::NodeReading;
+use aegis_answers::{Condition, RemedyCommand};
 use jiff::{SignedDuration, Timestamp};
 
 use super::{DAY_S, Finding, metrics};
@@ -22,12 +22,6 @@ const DEFAULT_TIMEOUTS_SYNC_S: f64 = 1.0;
 pub(super) const MORE_SPACE: &str = "enlarge the disk, or remove other files from it";
 
 pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
-    // A missing leader is reported once for the cluster, or as a node that is cut off.
-    let alarms = node.alarms.iter().filter(|alarm| alarm.code != "no_leader");
-    let alarms = alarms.map(|alarm| {
-        let remedy = alarm.remedy.as_deref().unwrap_or("see \"Solve problems\" in docs/operations/problems.md");
-        Finding::new(&alarm.code, alarm.problem(), remedy).since(alarm.since)
-    });
     let measured = [
         clock(node),
         certificate(node, now),
@@ -37,11 +31,7 @@ pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
         memory(node),
         open_files(node),
     ];
-    alarms.chain(measured.into_iter().flatten()).collect()
-}
-
-pub(super) fn has_alarm(node: &NodeReading, code: &str) -> bool {
-    node.alarms.iter().any(|alarm| alarm.code == code)
+    measured.into_iter().flatten().collect()
 }
 
 fn days_until(time_s: f64, now: Timestamp) -> f64 {
@@ -54,9 +44,9 @@ fn clock(node: &NodeReading) -> Option<Finding> {
     let tolerance_s = metrics::setting(node, "raft.clock_tolerance_ms")? / 1e3;
     let direction = if ahead_s < 0.0 { "behind" } else { "ahead of" };
     let off_s = ahead_s.abs();
-    (off_s > tolerance_s / 2.0 && !has_alarm(node, "clock_off")).then(|| {
+    (off_s > tolerance_s / 2.0).then(|| {
         Finding::new(
-            "clock_drifts",
+            Condition::ClockDrifts,
             format!("its clock is {off_s:.1} s {direction} the other nodes, which tolerate {tolerance_s:.1} s"),
             "synchronise the clock with NTP (`chronyc tracking` shows why it is off)",
         )
@@ -74,14 +64,14 @@ fn certificate(node: &NodeReading, now: Timestamp) -> Option<Finding> {
     let remedy = format!("run {} on the machine with the operator's folder", RemedyCommand::Renew { id: node.id });
     let end = SignedDuration::try_from_secs_f64(end_s).ok();
     let end = end.and_then(|end| Timestamp::from_duration(end).ok());
-    Some(Finding::new("peer_certificate_ends", problem, remedy).since(end.filter(|end| *end < now)))
+    Some(Finding::new(Condition::PeerCertificateEnds, problem, remedy).since(end.filter(|end| *end < now)))
 }
 
 fn free_space(node: &NodeReading) -> Option<Finding> {
     let free = *node.metrics.get(metrics::DISK_FREE)?;
-    (free < FREE_BYTES_MIN && !has_alarm(node, "low_space")).then(|| {
+    (free < FREE_BYTES_MIN).then(|| {
         let problem = format!("only {:.0} MiB are free on its disk", free / MIB);
-        Finding::new("disk_nearly_full", problem, MORE_SPACE)
+        Finding::new(Condition::DiskNearlyFull, problem, MORE_SPACE)
     })
 }
 
@@ -90,7 +80,7 @@ fn filling(node: &NodeReading, now: Timestamp) -> Option<Finding> {
     let days = days_until(full_s, now).max(0.0);
     (full_s > 0.0 && days < DISK_FULL_DAYS).then(|| {
         let problem = format!("if its disk keeps filling as fast, it is full in {days:.1} days");
-        Finding::new("disk_filling", problem, MORE_SPACE)
+        Finding::new(Condition::DiskFilling, problem, MORE_SPACE)
     })
 }
 
@@ -105,7 +95,7 @@ fn slow_syncs(node: &NodeReading) -> Option<Finding> {
                  `raft.submit_deadline_ms` and `raft.read_deadline_ms`"
             );
         }
-        Finding::new("disk_slow", format!("its synced writes take up to {:.0} ms", sync_s * 1e3), remedy)
+        Finding::new(Condition::DiskSlow, format!("its synced writes take up to {:.0} ms", sync_s * 1e3), remedy)
     })
 }
 
@@ -113,7 +103,7 @@ fn memory(node: &NodeReading) -> Option<Finding> {
     let free = *node.metrics.get(metrics::MEMORY_AVAILABLE)?;
     (free < MEMORY_MIN).then(|| {
         Finding::new(
-            "memory_low",
+            Condition::MemoryLow,
             format!("its machine has only {:.0} MiB of memory left", free / MIB),
             "give the machine more memory, or stop other programs on it",
         )
@@ -124,7 +114,7 @@ fn open_files(node: &NodeReading) -> Option<Finding> {
     let files = *node.metrics.get(metrics::OPEN_FILES_MAX)?;
     (files < OPEN_FILES_MIN).then(|| {
         Finding::new(
-            "open_files_low",
+            Condition::OpenFilesLow,
             format!("it may open only {files:.0} files and connections"),
             "raise the limit, with `LimitNOFILE=65536` in its systemd unit or `ulimit -Hn`",
         )

@@ -1,49 +1,42 @@
 //! Finds a missing leader, and members that are silent or slow.
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::{ClusterStatus, NodeReading};
+use aegis_answers::{Condition, RemedyCommand};
 use jiff::SignedDuration;
 
-use super::limits::refuses_snapshot;
-use super::machine::has_alarm;
 use super::readiness::{behind_s, excessive_lag, is_distrusted};
-use super::{ApiFault, Examination, Finding};
+use super::{ApiFault, Examination, Finding, restore};
 
 const REPAIR_NETWORK: &str = "repair the network between the nodes, or correct a wrong address of a node; `aegis_peer_failures_total` and the logs show why connections fail";
 
-pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
-    let unreachable = unreachable_leader(examined);
+pub(super) fn findings(examined: &Examination) -> Vec<Finding> {
     let members = examined.status.members.iter().flat_map(|member| {
-        let reading = examined.reading(member);
-        let fault = examined.api_faults.get(&member.id.0);
-        let found = match member.is_silent() {
-            _ if matches!(fault, Some(ApiFault::OtherIncarnation(_))) => [api_fault(examined, member), None, None],
-            true => [silent(examined, member, reading), None, None],
-            false => [
+        let found = match (member.is_silent(), examined.reading(member)) {
+            (true, reading) => {
+                let fault = api_fault(examined, member).filter(|it| it.code == Condition::IncarnationDiffers);
+                [fault, Some(silent(examined, member, reading)), None]
+            }
+            (false, None) => [api_fault(examined, member).or_else(|| Some(unexamined())), behind(member, None), None],
+            (false, Some(node)) => [
                 api_fault(examined, member),
-                reading.filter(|_| unreachable.is_none()).and_then(|node| cut_off(examined, node)),
-                behind(member, reading)
-                    .or_else(|| not_ready(examined, reading?))
-                    // The alarm is reported, and is the reason for the lag.
-                    .filter(|_| !reading.is_some_and(refuses_snapshot)),
+                cut_off(examined, node),
+                behind(member, Some(node)).or_else(|| not_ready(examined, node)),
             ],
         };
-        let found = found.into_iter().flatten();
-        found.map(|finding| finding.on(&member.name))
+        found.into_iter().flatten().map(|finding| finding.on(&member.name))
     });
-    let members: Vec<_> = members.collect();
-    let leader = no_leader(examined).or(unreachable);
-    leader.into_iter().chain(members).collect()
+    no_leader(examined).or_else(|| unreachable_leader(examined)).into_iter().chain(members).collect()
 }
 
-fn restore_from_survivor(examined: &Examination<'_>) -> String {
-    let command = RemedyCommand::RestoreSurvivor { id: examined.status.node_id.0 };
-    format!("stop all nodes, and run {command}, with --through if they are on other machines")
+fn unexamined() -> Finding {
+    let problem = "it has not reported its alarms and metrics, so it may have problems";
+    Finding::new(Condition::NotExamined, problem, format!("run {} in its folder", RemedyCommand::ExamineNode))
+        .provisional(true)
 }
 
 /// A node that has kept its data ends when it reaches a restored one, and that data may be the newest.
-fn after_restore(examined: &Examination<'_>) -> String {
+fn after_restore(examined: &Examination) -> String {
     let others = examined.status.members.iter().filter(|it| it.votes() && it.id != examined.status.node_id);
     let silent = Vec::from_iter(others.filter(|it| examined.reading(it).is_none()));
     let Some(first) = silent.first() else {
@@ -57,7 +50,7 @@ fn after_restore(examined: &Examination<'_>) -> String {
     )
 }
 
-fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
+fn no_leader(examined: &Examination) -> Option<Finding> {
     let since = examined.status.leaderless_since?.timestamp();
     let remedy = match examined.status.applied_index {
         0 => "start more than half of the voting nodes; if the command that created them was interrupted, run it again"
@@ -65,7 +58,7 @@ fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
         _ if examined.status.restore_is_pending => after_restore(examined),
         _ => format!(
             "bring back more than half of the voting nodes; if their disks are lost for good, {}",
-            restore_from_survivor(examined)
+            restore::from_newest(examined)
         ),
     };
     let voters = examined.status.members.iter();
@@ -81,20 +74,20 @@ fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
             distrusted.join(" and ")
         )
     };
-    Some(Finding::new("no_leader", "it has no leader", remedy).since(Some(since)))
+    Some(Finding::new(Condition::NoLeader, "it has no leader", remedy).since(Some(since)))
 }
 
 /// Finds a leader that no other voter can call. If only one node fails to call it, the fault may be on either side.
-fn unreachable_leader(examined: &Examination<'_>) -> Option<Finding> {
+fn unreachable_leader(examined: &Examination) -> Option<Finding> {
     let leader = examined.status.member(examined.status.leader?)?;
     let others = examined.status.members.iter().filter(|member| member.id != leader.id && !member.is_silent());
     let (failing, calling): (Vec<_>, Vec<_>) = others
         .filter_map(|member| Some((member, examined.reading(member)?)))
-        .partition(|(_, node)| has_alarm(node, "no_leader"));
+        .partition(|(_, node)| node.raises(Condition::NoLeader));
     let is_unreachable = failing.len() > 1 && !calling.iter().any(|(member, _)| member.votes());
     is_unreachable.then(|| {
         Finding::new(
-            "leader_unreachable",
+            Condition::LeaderUnreachable,
             "it leads, but no other voting node can call it, so they accept no writes and answer only stale reads",
             format!("repair the way to its address {}, or stop it", leader.peer_address),
         )
@@ -103,13 +96,11 @@ fn unreachable_leader(examined: &Examination<'_>) -> Option<Finding> {
     })
 }
 
-fn silent(examined: &Examination<'_>, member: &Member, reading: Option<&NodeReading>) -> Option<Finding> {
+fn silent(examined: &Examination, member: &Member, reading: Option<&NodeReading>) -> Finding {
     let finding = match reading {
-        None => Finding::new("node_silent", "it does not answer", revival(examined, member)),
-        // The alarm is reported, and is the reason for the silence.
-        Some(node) if has_alarm(node, "disk_stalled") || has_alarm(node, "files_lost") => return None,
+        None => Finding::new(Condition::NodeSilent, "it does not answer", revival(examined, member)),
         Some(_) => Finding::new(
-            "node_cut_off",
+            Condition::NodeCutOff,
             "it runs, but is cut off from other nodes, so it accepts no writes and answers only stale reads",
             REPAIR_NETWORK,
         )
@@ -119,11 +110,11 @@ fn silent(examined: &Examination<'_>, member: &Member, reading: Option<&NodeRead
     let silent_ms = member.last_contact_ms.filter(|_| examined.status.leader.is_some());
     let silent_for = silent_ms.and_then(|ms| Some(SignedDuration::from_millis(ms.try_into().ok()?)));
     let since = silent_for.and_then(|length| examined.now.checked_sub(length).ok());
-    Some(finding.since(since.or(member.silent_since)))
+    finding.since(since.or(member.silent_since))
 }
 
 /// Says how to get a silent member back, or to do without it.
-fn revival(examined: &Examination<'_>, member: &Member) -> String {
+fn revival(examined: &Examination, member: &Member) -> String {
     let start = format!("start it again, or run {} in its folder", RemedyCommand::ExamineNode);
     let (id, new) = (member.id.0, examined.unused_id);
     let mut members = examined.status.members.iter();
@@ -169,21 +160,21 @@ fn host(member: &Member) -> &str {
     host.trim_matches(['[', ']'])
 }
 
-fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
+fn api_fault(examined: &Examination, member: &Member) -> Option<Finding> {
     let address = &member.api_address;
     Some(match examined.api_faults.get(&member.id.0)? {
         ApiFault::Unreachable(reason) => Finding::new(
-            "api_unreachable",
+            Condition::ApiUnreachable,
             format!("its API does not answer this machine: {reason}"),
             format!("check the network between this machine and {address}"),
         ),
         ApiFault::TokenRefused => Finding::new(
-            "token_refused",
+            Condition::TokenRefused,
             "it refuses a request that other nodes accept, because of the token",
             "use the same `cluster.admin_token_sha256` and `api.open_reads` on all nodes",
         ),
         ApiFault::OtherIncarnation(incarnation) => Finding::new(
-            "incarnation_differs",
+            Condition::IncarnationDiffers,
             format!(
                 "it belongs to incarnation {incarnation}, but {} to incarnation {}, so they refuse each other",
                 examined.status.node_name, examined.status.incarnation
@@ -192,11 +183,14 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
                 Some(_) => {
                     format!("it has missed a restore; stop it, {}", replacement(member.id.0, examined.unused_id))
                 }
-                None => restore_from_survivor(examined),
+                None => {
+                    let command = RemedyCommand::RestoreSurvivor { id: examined.status.node_id.0 };
+                    format!("stop all nodes, and run {command}, with --through if they are on other machines")
+                }
             },
         ),
         ApiFault::OtherNode => Finding::new(
-            "api_address_wrong",
+            Condition::ApiAddressWrong,
             format!("another node answers at its address {address}"),
             "tell the cluster the node's address; see \"Change a node's address\" in docs/operations/nodes.md",
         ),
@@ -204,23 +198,23 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
 }
 
 /// Finds broken connections of a node that answers the leader. They can stop the cluster when the leader fails.
-fn cut_off(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
+fn cut_off(examined: &Examination, node: &NodeReading) -> Option<Finding> {
     examined.status.leader?;
     let peers = node.silent_peers.iter().filter_map(|id| examined.status.member(NodeNumber(*id)));
     let running = peers.filter(|peer| !peer.is_silent());
     let names: Vec<_> = running.map(|peer| &*peer.name).collect();
     let problem = match names.as_slice() {
-        _ if has_alarm(node, "no_leader") => "it does not reach the leader, although other nodes do".to_owned(),
+        _ if node.raises(Condition::NoLeader) => "it does not reach the leader, although other nodes do".to_owned(),
         [] => return None,
         names => format!("it does not reach {}, although the leader does", names.join(", ")),
     };
-    Some(Finding::new("link_down", problem, REPAIR_NETWORK).provisional(true))
+    Some(Finding::new(Condition::LinkDown, problem, REPAIR_NETWORK).provisional(true))
 }
 
 fn behind(member: &Member, reading: Option<&NodeReading>) -> Option<Finding> {
     let lag = excessive_lag(member, reading)?;
     Some(Finding::new(
-        "node_behind",
+        Condition::NodeBehind,
         format!("it is {lag} log entries behind the leader"),
         format!(
             "if its lag in {} does not get smaller, check its disk, its clock and its network",
@@ -229,10 +223,10 @@ fn behind(member: &Member, reading: Option<&NodeReading>) -> Option<Finding> {
     ))
 }
 
-fn not_ready(examined: &Examination<'_>, node: &NodeReading) -> Option<Finding> {
+fn not_ready(examined: &Examination, node: &NodeReading) -> Option<Finding> {
     let since = examined.ago(behind_s(node)?);
     let finding = Finding::new(
-        "node_not_ready",
+        Condition::NodeNotReady,
         "it has not applied entries that are committed, so it answers only stale reads",
         "if it does not catch up, check its disk, its clock and its log",
     );

@@ -1,33 +1,31 @@
 //! Finds the members that answer, but on which the cluster cannot count. Each node's own reading decides, since a leader
 //! knows only what a node has once acknowledged.
 
-use aegis_answers::RemedyCommand;
+use aegis_answers::Condition;
 use aegis_answers::cluster::Member;
 use aegis_answers::node::NodeReading;
 
-use super::limits::refuses_snapshot;
-use super::machine::has_alarm;
 use super::{Examination, metrics};
-use crate::cluster::Unreliable;
+use crate::cluster::health::Unreliable;
 
 /// A node is not ready if it has lacked committed entries for this many seconds.
 const BEHIND_S: f64 = 3.0;
 /// The default of `raft.promote_lag_max`, for nodes that do not report it.
 const LAG_MAX: f64 = 1_000.0;
 
-pub(super) fn unreliable(examined: &Examination<'_>) -> Unreliable {
+pub(super) fn unreliable(examined: &Examination) -> Unreliable {
     let mut unreliable = Unreliable::default();
     for member in examined.status.members.iter().filter(|it| !it.is_silent()) {
         let reading = examined.reading(member);
         let is_out_of_date = excessive_lag(member, reading).is_some()
             || reading.is_some_and(|node| {
                 behind_s(node).is_some()
-                    || has_alarm(node, "history_forked")
-                    || has_alarm(node, "files_lost")
-                    || refuses_snapshot(node)
+                    || node.raises(Condition::HistoryForked)
+                    || node.raises(Condition::FilesLost)
+                    || Condition::SNAPSHOT_REFUSALS.into_iter().any(|it| node.raises(it))
             });
         let misses_leader =
-            examined.status.leader.is_some() && reading.is_some_and(|node| has_alarm(node, "no_leader"));
+            examined.status.leader.is_some() && reading.is_some_and(|node| node.raises(Condition::NoLeader));
         if member.votes() && (is_out_of_date || misses_leader) {
             unreliable.unready_voters.push(member.name.clone());
         } else if member.votes() && is_distrusted(examined, member) {
@@ -52,14 +50,13 @@ pub(super) fn excessive_lag(member: &Member, reading: Option<&NodeReading>) -> O
     member.lag.filter(|lag| f64::from(u32::try_from(*lag).unwrap_or(u32::MAX)) > lag_max.unwrap_or(LAG_MAX))
 }
 
-/// Returns true if a node does not accept this member as its leader. The alarm names the member in its remedy.
-pub(super) fn is_distrusted(examined: &Examination<'_>, member: &Member) -> bool {
-    let trust = RemedyCommand::Trust { id: member.id.0 }.to_string();
+/// Returns true if a node does not accept this member as its leader.
+pub(super) fn is_distrusted(examined: &Examination, member: &Member) -> bool {
     let mut alarms = examined.nodes.iter().flat_map(|node| &node.alarms);
-    alarms.any(|alarm| alarm.code == "distrusted_node" && alarm.detail.contains(&trust))
+    alarms.any(|alarm| alarm.code == Condition::DistrustedNode && alarm.about_node == Some(member.id))
 }
 
-fn has_signing_seat(examined: &Examination<'_>, member: &Member) -> bool {
+fn has_signing_seat(examined: &Examination, member: &Member) -> bool {
     let committee = examined.status.committee.as_ref();
     let is_silent = |name| committee.is_some_and(|it| it.silent_seats.contains(name));
     let mut seats = examined.committee.iter().flat_map(|it| &it.members);

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::node::NodeReading;
+use aegis_answers::{Condition, RemedyCommand};
 
 use super::{Examination, Finding, differences, metrics};
 
@@ -14,17 +14,16 @@ const DEFAULT_DEADLINES_ROUND_TRIP_MS: f64 = 500.0;
 const SAME_VALUE: &str =
     "use the same value in the configuration of all nodes, and restart the changed ones one by one";
 
-pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
-    let members = examined.status.members.iter();
-    let voters: Vec<_> = members.filter(|member| member.votes()).collect();
-    let mut findings = differing(examined.nodes);
-    findings.extend(differing_tokens(examined.nodes));
+pub(super) fn findings(examined: &Examination) -> Vec<Finding> {
+    let voters = Vec::from_iter(examined.voters());
+    let mut findings = differing(&examined.nodes);
+    findings.extend(differing_tokens(&examined.nodes));
     findings.extend(election_timeout(examined));
     findings.extend(even_voters(examined, &voters));
     findings.extend(no_standby(examined));
     findings.extend(missing_zones(examined));
     findings.extend(dominant_zone(examined, &voters));
-    findings.extend(encryption(examined.nodes));
+    findings.extend(encryption(&examined.nodes));
     findings
 }
 
@@ -37,7 +36,7 @@ fn differing(nodes: &[NodeReading]) -> Vec<Finding> {
             let text = if SWITCHES.contains(&key) { (value > 0.0).to_string() } else { value.to_string() };
             Some((text, node))
         });
-        Some(Finding::new("settings_differ", format!("`{key}` is {}", differences(values)?), SAME_VALUE))
+        Some(Finding::new(Condition::SettingsDiffer, format!("`{key}` is {}", differences(values)?), SAME_VALUE))
     });
     findings.collect()
 }
@@ -49,11 +48,11 @@ fn differing_tokens(nodes: &[NodeReading]) -> Option<Finding> {
         Some((format!("token {number}"), node))
     });
     let problem = format!("`cluster.admin_token_sha256` is that of {}", differences(values)?);
-    Some(Finding::new("settings_differ", problem, SAME_VALUE))
+    Some(Finding::new(Condition::SettingsDiffer, problem, SAME_VALUE))
 }
 
 /// Finds an election timeout that is too short for the network: the leader's lease would end between two answers.
-fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
+fn election_timeout(examined: &Examination) -> Option<Finding> {
     // A distant node without a vote delays no election.
     let votes = |id| examined.status.member(NodeNumber(id)).is_some_and(Member::votes);
     let voters = examined.nodes.iter().filter(|node| votes(node.id));
@@ -74,27 +73,28 @@ fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
             remedy += &format!(", `raft.submit_deadline_ms` and `raft.read_deadline_ms` to at least {deadline_ms:.0}");
         }
         Finding::new(
-            "election_timeout_short",
+            Condition::ElectionTimeoutShort,
             format!("its election timeout of {timeout_ms:.0} ms is too short for round trips of {round_trip_ms:.0} ms"),
             remedy + ", and restart them one by one",
         )
+        .cause_if(examined.all_voters_answer())
     })
 }
 
-fn even_voters(examined: &Examination<'_>, voters: &[&Member]) -> Option<Finding> {
+fn even_voters(examined: &Examination, voters: &[&Member]) -> Option<Finding> {
     let count = voters.len();
     // With four voting seats, every commit reaches three of them, so one node that is set back loses nothing.
-    let are_seats = count == 4 && examined.committee.is_some_and(|it| it.members.len() == count);
+    let are_seats = count == 4 && examined.committee.as_ref().is_some_and(|it| it.members.len() == count);
     (count > 0 && count.is_multiple_of(2) && !are_seats).then(|| {
         Finding::new(
-            "voters_even",
+            Condition::VotersEven,
             format!("{count} voting nodes survive no more failures than {}", count - 1),
             format!("remove a voting node, or add one: {} prints the steps", examined.new_node(false)),
         )
     })
 }
 
-fn no_standby(examined: &Examination<'_>) -> Option<Finding> {
+fn no_standby(examined: &Examination) -> Option<Finding> {
     let mut nodes = examined.nodes.iter();
     let replaces = nodes.any(|node| metrics::setting(node, "autopilot.replace") > Some(0.0));
     let mut members = examined.status.members.iter();
@@ -104,7 +104,7 @@ fn no_standby(examined: &Examination<'_>) -> Option<Finding> {
     let may_be_one = members.any(|member| !member.votes() && !member.witness && member.silent_since.is_none());
     (replaces && !has_standby).then(|| {
         Finding::new(
-            "no_standby",
+            Condition::NoStandby,
             "`autopilot.replace` is true, but no standby answers, so the next node that fails is not replaced",
             format!("add one: {} prints the steps", examined.new_node(true)),
         )
@@ -112,7 +112,7 @@ fn no_standby(examined: &Examination<'_>) -> Option<Finding> {
     })
 }
 
-fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
+fn missing_zones(examined: &Examination) -> Option<Finding> {
     let members = examined.status.members.iter();
     // The zone of a silent node may only be unknown.
     let placed = members.filter(|member| (member.votes() || member.standby) && !member.is_silent());
@@ -120,7 +120,7 @@ fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
     let names: Vec<_> = without.iter().map(|member| &*member.name).collect();
     (!with.is_empty() && !names.is_empty()).then(|| {
         Finding::new(
-            "zone_missing",
+            Condition::ZoneMissing,
             format!(
                 "some nodes have a zone, but not {}, so the autopilot may refuse to replace a node",
                 names.join(", ")
@@ -132,7 +132,7 @@ fn missing_zones(examined: &Examination<'_>) -> Option<Finding> {
 }
 
 /// Finds a zone whose loss stops a cluster that is spread over several zones.
-fn dominant_zone(examined: &Examination<'_>, voters: &[&Member]) -> Option<Finding> {
+fn dominant_zone(examined: &Examination, voters: &[&Member]) -> Option<Finding> {
     let zones = voters.iter().filter_map(|voter| voter.zone.as_deref());
     let votes = |zone: &str| zones.clone().filter(|other| *other == zone).count();
     let largest = zones.clone().max_by_key(|zone| votes(zone))?;
@@ -141,7 +141,7 @@ fn dominant_zone(examined: &Examination<'_>, voters: &[&Member]) -> Option<Findi
     let new = examined.unused_id;
     (is_spread && 2 * votes(largest) >= voters.len()).then(|| {
         Finding::new(
-            "zone_dominant",
+            Condition::ZoneDominant,
             format!(
                 "it stops if zone {largest} is lost, which has {} of {} voting nodes",
                 votes(largest),
@@ -163,7 +163,7 @@ fn encryption(nodes: &[NodeReading]) -> impl Iterator<Item = Finding> {
     let plain = nodes.iter().filter(move |node| is_used && node.disk_encryption.as_deref() == Some("none"));
     plain.map(|node| {
         Finding::new(
-            "disk_unencrypted",
+            Condition::DiskUnencrypted,
             "its disk is not encrypted, but those of other nodes are",
             "encrypt it, and set `storage.encryption` to \"required\"",
         )

@@ -8,12 +8,14 @@ use serde_json::json;
 
 use super::*;
 
+mod quorums;
+
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
 
 /// Returns the problems of three voting nodes and a learner, after `change` has changed their readings.
 fn problems(change: impl FnOnce(&mut [NodeReading])) -> Vec<String> {
-    let found = findings(|_, nodes| change(nodes)).into_iter();
-    found.map(|finding| finding.problem).collect()
+    let found = diagnosis(None, |_, nodes| change(nodes));
+    found.causes().map(|finding| finding.problem.clone()).collect()
 }
 
 fn findings(change: impl FnOnce(&mut ClusterStatus, &mut [NodeReading])) -> Vec<Finding> {
@@ -53,16 +55,12 @@ fn diagnosis(
     let mut nodes: Vec<_> = nodes.collect();
     let mut status = serde_json::from_value(status).unwrap();
     change(&mut status, &mut nodes);
-    let examination = Examination {
-        proposed_keys: &BTreeMap::new(),
-        status: &status,
-        nodes: &nodes,
-        committee,
-        api_faults: &BTreeMap::new(),
-        unused_id: None,
-        now: NOW,
-    };
-    examination.diagnose()
+    Examination::new(status, nodes, committee.cloned(), NOW).diagnose()
+}
+
+/// Returns each finding's code, and that of its cause.
+fn related(found: &[Finding]) -> Vec<(Condition, Option<Condition>)> {
+    found.iter().map(|it| (it.code.known().unwrap(), it.part_of)).collect()
 }
 
 fn with_metrics(metrics: &str) -> Vec<String> {
@@ -78,16 +76,17 @@ fn different_versions_are_listed_with_their_nodes() {
 }
 
 #[test]
-fn a_silent_node_is_not_reported_again_for_the_drafts_that_it_lacks() {
+fn a_silent_node_explains_the_drafts_that_it_lacks() {
     let codes = |state: MemberState| {
         let found = findings(|status, nodes| {
             status.members[3].state = state.into();
-            nodes[0].alarms = vec![Alarm::new("drafts_differ", "node 4 lacks changes")];
+            nodes[0].alarms = vec![Alarm::new(Condition::DraftsDiffer, "node 4 lacks changes")];
         });
-        Vec::from_iter(found.into_iter().map(|finding| finding.code))
+        related(&found)
     };
-    assert_eq!(codes(MemberState::Following), ["drafts_differ"]);
-    assert_eq!(codes(MemberState::Silent), ["node_cut_off"]);
+    assert_eq!(codes(MemberState::Following), [(Condition::DraftsDiffer, None)]);
+    let cause = Condition::NodeCutOff;
+    assert_eq!(codes(MemberState::Silent), [(cause, None), (Condition::DraftsDiffer, Some(cause))]);
 }
 
 #[test]
@@ -109,20 +108,20 @@ fn a_limit_is_found_when_four_fifths_of_it_are_used() {
     };
     for name in ["snapshot_size", "snapshot_space", "drafts", "of_a_later_version"] {
         assert!(codes(name, 79).is_empty(), "{name}");
-        assert_eq!(codes(name, 80), ["limit_near"], "{name}");
+        assert_eq!(codes(name, 80), [Condition::LimitNear], "{name}");
     }
-    assert_eq!(codes("snapshot_space", 101), ["no_room_for_snapshot"]);
+    assert_eq!(codes("snapshot_space", 101), [Condition::NoRoomForSnapshot]);
 }
 
 #[test]
-fn a_node_that_refuses_a_snapshot_counts_as_lost_and_its_lag_is_not_reported_again() {
-    for code in ["no_space_for_snapshot", "snapshot_too_large", "snapshot_refused"] {
+fn a_node_that_refuses_a_snapshot_counts_as_lost_and_explains_its_lag() {
+    for code in [Condition::NoSpaceForSnapshot, Condition::SnapshotTooLarge, Condition::SnapshotRefused] {
         for lag in [250, 5_000] {
             let found = diagnosis(None, |status, nodes| {
                 status.members[2].lag = Some(lag);
                 nodes[2].alarms = vec![Alarm::new(code, "it refuses")];
             });
-            assert_eq!(Vec::from_iter(found.findings.iter().map(|it| &it.code)), [code]);
+            assert_eq!(Vec::from_iter(found.causes().map(|it| it.code.clone())), [code]);
             let headline = found.health.headline;
             assert!(headline.to_string().ends_with("stops if another voting node fails."), "{headline}");
         }
@@ -164,7 +163,7 @@ fn broken_connections_are_found_although_all_nodes_answer_the_leader() {
         ["it does not reach node-3, although the leader does"]
     );
     assert_eq!(
-        problems(|nodes| nodes[1].alarms = vec![Alarm::new("no_leader", "No leader")]),
+        problems(|nodes| nodes[1].alarms = vec![Alarm::new(Condition::NoLeader, "No leader")]),
         ["it does not reach the leader, although other nodes do"]
     );
 }
@@ -176,7 +175,7 @@ fn wrong_clocks_of_all_nodes_date_no_finding_in_the_future() {
         for node in &mut *nodes {
             node.time = Some(hours(72));
         }
-        nodes[0].alarms = vec![Alarm { since: Some(hours(71)), ..Alarm::new("low_space", "the disk is full") }];
+        nodes[0].alarms = vec![Alarm { since: Some(hours(71)), ..Alarm::new(Condition::LowSpace, "the disk is full") }];
     });
     assert_eq!(found[0].problem, "the nodes' clocks are 3 days ahead of this machine's");
     assert_eq!(found[1].since, Some(hours(-1)));
@@ -217,7 +216,7 @@ fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
             status.committee = serde_json::from_value(summary).unwrap();
             status.members[3].state = state.into();
         });
-        let silent = found.iter().find(|finding| finding.code == "seat_silent");
+        let silent = found.iter().find(|finding| finding.code == Condition::SeatSilent);
         assert_eq!(silent.unwrap().is_provisional, is_provisional, "{state:?} {holder:?}");
     }
 }
@@ -226,8 +225,8 @@ fn a_silent_seat_is_certain_only_if_no_node_that_answers_can_have_it() {
 fn the_headline_does_not_count_on_a_node_that_cannot_serve() {
     let faults: [fn(&mut ClusterStatus, &mut NodeReading); 4] = [
         |_, node| node.metrics.extend(diagnosed_metrics("aegis_behind_seconds 4")),
-        |_, node| node.alarms = vec![Alarm::new("history_forked", "forked")],
-        |_, node| node.alarms = vec![Alarm::new("no_leader", "No leader")],
+        |_, node| node.alarms = vec![Alarm::new(Condition::FilesLost, "deleted")],
+        |_, node| node.alarms = vec![Alarm::new(Condition::NoLeader, "No leader")],
         |status, _| status.members[2].lag = Some(5_000),
     ];
     for fault in faults {
@@ -248,8 +247,7 @@ fn the_headline_does_not_count_on_a_node_that_cannot_serve() {
 #[test]
 fn a_distrusted_voter_counts_as_lost_and_is_trusted_first() {
     let distrust = |nodes: &mut [NodeReading]| {
-        let remedy = RemedyCommand::Trust { id: 2 }.to_string();
-        nodes[2].alarms = vec![Alarm::new("distrusted_node", "node 2").with_remedy(remedy)];
+        nodes[2].alarms = vec![Alarm::new(Condition::DistrustedNode, "any words").about_node(2)];
     };
     let headline = diagnosis(None, |_, nodes| distrust(nodes)).health.headline;
     assert!(headline.to_string().ends_with("stops if another voting node fails."), "{headline}");
@@ -260,7 +258,8 @@ fn a_distrusted_voter_counts_as_lost_and_is_trusted_first() {
         status.members[0].state = MemberState::Silent.into();
     });
     assert_eq!(found.health.headline, "Nothing can be decided now.");
-    let first_command = found.findings[0].remedy.split('`').nth(1);
+    let leaderless = found.findings.iter().find(|it| it.code == Condition::NoLeader).unwrap();
+    let first_command = leaderless.remedy.split('`').nth(1);
     assert_eq!(first_command, Some("aegis committee trust 2"));
 }
 
@@ -268,11 +267,11 @@ fn a_distrusted_voter_counts_as_lost_and_is_trusted_first() {
 fn a_leader_that_nobody_can_call_is_blamed_instead_of_its_followers() {
     let found = diagnosis(None, |_, nodes| {
         for node in &mut nodes[1..] {
-            node.alarms = vec![Alarm::new("no_leader", "No leader")];
+            node.alarms = vec![Alarm::new(Condition::NoLeader, "No leader")];
         }
     });
-    let blamed = found.findings.iter().map(|it| (&*it.code, it.node.as_deref()));
-    assert_eq!(Vec::from_iter(blamed), [("leader_unreachable", Some("node-1"))]);
+    let blamed = found.causes().map(|it| (it.code.known().unwrap(), it.node.as_deref()));
+    assert_eq!(Vec::from_iter(blamed), [(Condition::LeaderUnreachable, Some("node-1"))]);
     assert_eq!(found.health.headline, "Too few voting nodes can serve requests.");
 }
 
@@ -281,10 +280,10 @@ fn a_seat_with_unconfirmed_tables_has_not_lost_its_key() {
     let found = findings(|status, nodes| {
         let summary = json!({"epoch": 0, "certified": 0, "uncertified": 0, "seats": 4, "silent_seats": ["node-4"]});
         status.committee = serde_json::from_value(summary).unwrap();
-        nodes[3].alarms = vec![Alarm::new("tables_unconfirmed", "unconfirmed")];
+        nodes[3].alarms = vec![Alarm::new(Condition::TablesUnconfirmed, "unconfirmed")];
     });
-    assert_eq!(found[0].problem, "the committee's seat node-4 does not sign");
-    assert!(found[0].remedy.ends_with("node-4"), "{found:?}");
+    let cause = Condition::TablesUnconfirmed;
+    assert_eq!(related(&found), [(cause, None), (Condition::SeatSilent, Some(cause))]);
 }
 
 #[test]
@@ -295,7 +294,54 @@ fn a_node_that_is_down_with_its_seat_is_one_cause() {
         status.members[2].state = MemberState::Silent.into();
         nodes[2].id = 9;
     });
-    let codes = Vec::from_iter(found.iter().map(|it| (&*it.code, it.part_of)));
-    assert_eq!(codes, [("node_silent", None), ("seat_silent", Some("node_silent"))]);
+    assert_eq!(related(&found), [(Condition::NodeSilent, None), (Condition::SeatSilent, Some(Condition::NodeSilent))]);
     assert!(found[0].problem.contains("its seat") && found[0].remedy.contains("moves the seat"));
+}
+
+#[test]
+fn of_every_pair_of_conditions_both_appear_and_lost_files_come_first() {
+    for (one, other) in Condition::ALL.iter().flat_map(|one| Condition::ALL.iter().map(move |other| (*one, *other))) {
+        // A node can raise any code, and the first of them then meets all that the diagnosis concludes from it.
+        for second in [1, 2] {
+            let found = diagnosis(None, |_, nodes| {
+                nodes[1].alarms.push(Alarm::new(one, "one"));
+                nodes[second].alarms.push(Alarm::new(other, "other"));
+            });
+            for (condition, problem) in [(one, "one"), (other, "other")] {
+                let finding = found.findings.iter().find(|it| it.code == condition && it.problem == problem).unwrap();
+                let is_named = |it: &Finding| it.parts.iter().any(|part| part.starts_with(condition.code()));
+                assert!(finding.part_of.is_none() || found.causes().any(is_named), "{found:#?}");
+            }
+            let has_lost_files = [one, other].contains(&Condition::FilesLost);
+            assert_eq!(found.causes().next().unwrap().code == Condition::FilesLost, has_lost_files, "{found:#?}");
+            assert!(!found.health.is_good);
+        }
+    }
+}
+
+#[test]
+fn no_cause_hides_what_the_diagnosis_finds_by_itself() {
+    let with = |alarm: Option<Condition>| {
+        findings(|status, nodes| {
+            status.members[2].lag = Some(5_000);
+            status.members[3].state = MemberState::Silent.into();
+            status.proposals.insert("halted".to_owned(), 1);
+            nodes[1].version = "2".to_owned();
+            nodes[2].metrics.extend(diagnosed_metrics("aegis_disk_free_bytes 1\naegis_memory_available_bytes 1"));
+            nodes[2].alarms.extend(alarm.map(|it| Alarm::new(it, "raised")));
+        })
+    };
+    let alone = with(None);
+    assert_eq!(alone.len(), 6, "{alone:#?}");
+    for condition in Condition::ALL {
+        let beside = with(Some(*condition));
+        assert!(alone.iter().all(|it| beside.iter().any(|other| other.problem == it.problem)), "{condition}");
+    }
+}
+
+#[test]
+fn a_member_that_has_told_nothing_is_not_healthy() {
+    let found = diagnosis(None, |_, nodes| nodes[2].id = 9);
+    assert_eq!(related(&found.findings), [(Condition::NotExamined, None)]);
+    assert!(!found.health.is_good);
 }

@@ -1,8 +1,8 @@
 //! Finds votes that wait for an administrator.
 
-use aegis_answers::RemedyCommand;
 use aegis_answers::agents::Deciders;
 use aegis_answers::node::ClusterStatus;
+use aegis_answers::{Condition, RemedyCommand};
 use aegis_ledger::Status;
 
 use super::Finding;
@@ -15,7 +15,7 @@ pub(super) fn halted(status: &ClusterStatus) -> Option<Finding> {
     };
     let (list, resume) = (RemedyCommand::ListHalted, RemedyCommand::Resume);
     Some(Finding::new(
-        "votes_halted",
+        Condition::VotesHalted,
         format!("{votes} halted, because there is evidence against more than 40 % of the voters"),
         format!(
             "run {list}, and find out why the voters were flagged; then repeat the vote with {resume}, or cancel it"
@@ -41,5 +41,5 @@ pub fn missing_deciders(deciders: &Deciders) -> Option<Finding> {
             RemedyCommand::NameDeciders
         ),
     };
-    deciders.are_missing.then(|| Finding::new("no_deciders", problem, remedy))
+    deciders.are_missing.then(|| Finding::new(Condition::NoDeciders, problem, remedy))
 }

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::{RemedyCommand, quoted};
+use aegis_explain::{Diagnosis, Examination};
 use aegis_files::secret;
 use aegis_offline::folder::{ClusterFolder, Register};
 
@@ -50,6 +51,16 @@ impl OperatorShell {
     pub(crate) fn unused_id(&self, status: &ClusterStatus) -> Option<u64> {
         let members = status.members.iter().map(|member| member.id.0);
         members.fold(self.last_id?, u64::max).checked_add(1)
+    }
+
+    /// Finds what is wrong, with remedies that can be pasted into this shell.
+    pub(crate) fn diagnose(&self, examined: &mut Examination) -> Diagnosis {
+        examined.unused_id = self.unused_id(&examined.status);
+        let mut diagnosis = examined.diagnose();
+        for finding in &mut diagnosis.findings {
+            finding.remedy = self.text(&finding.remedy);
+        }
+        diagnosis
     }
 
     /// Completes the commands between backticks in a text.
