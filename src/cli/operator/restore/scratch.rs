@@ -1,8 +1,13 @@
-//! A hidden folder for the files that a restore needs while it runs. The next restore removes that of a killed one.
+//! A hidden folder for the files that a restore needs while it runs.
+//!
+//! It has decrypted data, so a second process removes it even after a kill. If that process is killed too, the next restore
+//! removes the folder.
 
 use std::fs::{self, File, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
 use std::{env, io};
 
 use aegis_files::secret;
@@ -11,11 +16,13 @@ use tempfile::TempDir;
 use crate::terminal::failure::Failure;
 
 const PREFIX: &str = ".aegis-restore-";
+/// The shell's input ends with this process.
+const REMOVAL: &str = r#"trap '' HUP INT TERM; read -r _; command -p rm -rf -- "$1""#;
 
 pub(super) struct ScratchFolder {
     parent: PathBuf,
-    /// The folder and its lock, once it is needed.
-    made: Option<(TempDir, File)>,
+    /// The folder and the process that removes it, once it is needed.
+    made: Option<(TempDir, Child)>,
     folders: u32,
 }
 
@@ -42,7 +49,7 @@ impl ScratchFolder {
     }
 }
 
-fn create(parent: &Path) -> io::Result<(TempDir, File)> {
+fn create(parent: &Path) -> io::Result<(TempDir, Child)> {
     for entry in fs::read_dir(parent)? {
         let entry = entry?;
         // Folders of other users cannot be opened, and are skipped.
@@ -56,5 +63,8 @@ fn create(parent: &Path) -> io::Result<(TempDir, File)> {
         tempfile::Builder::new().prefix(PREFIX).permissions(Permissions::from_mode(0o700)).tempdir_in(parent)?;
     let lock = File::open(folder.path())?;
     lock.lock_shared()?;
-    Ok((folder, lock))
+    // The shell keeps the lock as its output, so that no other restore removes the folder at the same time.
+    let mut removal = Command::new("/bin/sh");
+    removal.args(["-c", REMOVAL, "sh"]).arg(folder.path()).stdin(Stdio::piped()).stdout(lock).process_group(0);
+    Ok((folder, removal.spawn()?))
 }
