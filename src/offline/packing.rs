@@ -23,5 +23,5 @@ pub(crate) fn how_to_unpack(file: &Path, error: &BadSnapshot) -> Option<String> 
         return None;
     };
     let (_, packed, command) = FORMATS.iter().find(|(start, ..)| found.starts_with(start))?;
-    Some(format!("{} is {packed}; unpack it first: {command} < FILE > unpacked.snapshot", file.display()))
+    Some(format!("{} is {packed}; to read it, end `aegis restore` with: -- {command}", file.display()))
 }

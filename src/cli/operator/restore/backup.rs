@@ -79,7 +79,8 @@ impl OpenedBackup {
         let unwritten = || Failure::context(format!("cannot write {}", path.display()));
         let file = File::create_new(&path).map_err(unwritten())?;
         console.counting(&format!("reading {name}:"), |progress| write(&mut CountedBytes::new(file, progress)))?;
-        let opened = Self::of_file(console, scratch, &path, name)?;
+        let origin = format!("this file is a copy of what was read from {name}");
+        let opened = Self::of_file(console, scratch, &path, name).map_err(|it| it.noting(&origin))?;
         fs::remove_file(&path).map_err(unwritten())?;
         Ok(Self { kept_in: None, is_copied: true, ..opened })
     }
