@@ -101,6 +101,15 @@ impl LogName {
         Self { cluster, incarnation: file.incarnation, first, last: file.last(), digest }
     }
 
+    /// Says why a replay that has come to this index of an incarnation cannot go on with this file.
+    pub fn missing_before(&self, incarnation: u64, index: u64) -> String {
+        if self.incarnation == incarnation {
+            format!("the entries {} to {} before {self} are missing", index + 1, self.first - 1)
+        } else {
+            format!("the full backup of the restored cluster before {self} is missing")
+        }
+    }
+
     fn parse(name: &str) -> Option<Self> {
         let parts = Vec::from_iter(name.strip_suffix(LOG)?.strip_suffix('.')?.split('-'));
         let ["log", cluster, incarnation, first, last, digest] = parts[..] else { return None };
@@ -171,6 +180,11 @@ impl BackupFolder {
     pub fn reach_of(&self, backup: &BackupOrigin) -> u64 {
         let logs = self.logs_after(backup.incarnation, backup.index);
         logs.fold(backup.index, |reach, log| if log.first <= reach + 1 { reach.max(log.last) } else { reach })
+    }
+
+    /// Returns the first log file of any incarnation that has a later entry. Indexes also grow with each restore.
+    pub fn first_beyond(&self, index: u64) -> Option<&LogName> {
+        self.logs.iter().find(|it| it.last > index)
     }
 
     /// Returns the files that no restore to `oldest` or a later time needs.

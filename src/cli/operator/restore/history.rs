@@ -187,7 +187,7 @@ impl<'a> HistoryReader<'a> {
             );
             return Err(Failure::say(Exit::Failed, what).advise("name an older backup"));
         }
-        if args.moment().is_none() && self.files.logs_after(summary.incarnation, summary.index).next().is_none() {
+        if args.moment().is_none() && self.files.first_beyond(summary.index).is_none() {
             return Ok((base, 0));
         }
         let mut replay = self.begin(&mut context.console, &base, (args.moment(), &args.skip))?;
@@ -229,7 +229,7 @@ impl<'a> HistoryReader<'a> {
     /// Finds the revocations and erasures that only the log after the newest backup has.
     fn replay_to_end(&mut self, console: &mut Console, reached: u64) -> Result<(), Failure> {
         let newest =
-            self.files.backups.last().filter(|it| self.files.reach_of(&it.origin) > reached.max(it.origin.index));
+            self.files.backups.last().filter(|it| self.files.first_beyond(reached.max(it.origin.index)).is_some());
         let Some(path) = newest.map(|it| it.path.clone()) else {
             return Ok(());
         };
@@ -292,7 +292,8 @@ impl<'a> HistoryReader<'a> {
         }
         drop(bar);
         self.warn("these files repeat entries, which agree. Two followers may write into one place", repeated);
-        Ok(stop)
+        let beyond = self.files.first_beyond(replay.index()).filter(|_| !ends_at_moment);
+        Ok(stop.or(beyond.map(|it| it.missing_before(base.incarnation, replay.index()))))
     }
 
     fn read_log(&self, path: &Path, name: LogName) -> anyhow::Result<LogFile> {
@@ -322,6 +323,7 @@ impl<'a> HistoryReader<'a> {
         let sites = Vec::from_iter(sites.collect::<Result<BTreeSet<_>, _>>()?);
         self.inventory.ask(context, &sites, Demand::Nothing)?;
         let mut all = self.inventory.data(base.cluster_id);
+        let was_restored = all.iter().any(|it| it.data.has_run && it.data.position.incarnation > base.incarnation);
         all.retain(|it| it.data.position.incarnation == base.incarnation && it.data.position.index >= index);
         let fits = |it: &&FoundData| {
             it.data.position.index == index || it.data.log_start.is_some_and(|first| first <= index + 1)
@@ -342,6 +344,9 @@ impl<'a> HistoryReader<'a> {
             replay
                 .apply(&LogFile::read(&mut log).map_err(unusable())?.0)
                 .map_err(|error| Failure::failed(error.context(format!("cannot use the log of {}", found.name()))))?;
+        }
+        if was_restored && !replay.has_cut() {
+            return Ok(Err("the cluster was restored after that, and later writes need a backup of the restored one"));
         }
         Ok(Ok(all.iter().all(|it| {
             it.data.position.index <= replay.index()

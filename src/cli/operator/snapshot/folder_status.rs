@@ -8,6 +8,7 @@ use aegis_offline::{BackupFolder, FullBackup, LogFile, LogName, snapshot_summary
 use jiff::Timestamp;
 use serde::Serialize;
 
+use super::rotation::has_dated_name;
 use crate::connection::context::Context;
 use crate::operator::restore::decryption::is_plain;
 use crate::terminal::console::{Console, plain};
@@ -52,19 +53,29 @@ pub(super) fn run(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> 
     if status.problems.is_empty() { Ok(()) } else { Err(Failure::quiet(Exit::Negative)) }
 }
 
-fn check_log(path: &Path, name: LogName) -> anyhow::Result<()> {
-    let (file, digest) = LogFile::decode(&fs::read(path)?)?;
+fn read_log(dir: &Path, name: LogName) -> anyhow::Result<LogFile> {
+    let (file, digest) = LogFile::decode(&fs::read(dir.join(name.to_string()))?)?;
     anyhow::ensure!(LogName::of(&file, digest) == name, "it has the content of another file");
-    Ok(())
+    Ok(file)
 }
 
 impl FolderStatus {
     fn add(&mut self, console: &mut Console, dir: &Path, files: &BackupFolder) {
-        for FullBackup { path, origin } in &files.backups {
-            self.check(path, || {
+        // A follower saves a full backup when it begins to encrypt. Without one, a file that is not plain is damaged.
+        let is_encrypted = files.backups.iter().any(|it| !is_plain(&it.path));
+        for (place, FullBackup { path, origin }) in files.backups.iter().enumerate() {
+            self.check(path, is_encrypted, || {
                 Ok(console.counting("checking:", |progress| snapshot_summary(path, progress)).map(drop)?)
             });
             let log_index = files.reach_of(origin);
+            // After a purge or a restore, the log begins anew. A backup with a name of the operator outlasts its log.
+            let is_cut = |next: &&LogName| {
+                let has_previous = || read_log(dir, **next).is_ok_and(|it| it.previous != Digest::ZERO);
+                place + 1 == files.backups.len()
+                    || (next.incarnation == origin.incarnation && has_dated_name(path) && has_previous())
+            };
+            let missing = files.first_beyond(log_index).filter(is_cut);
+            self.problems.extend(missing.map(|next| next.missing_before(origin.incarnation, log_index)));
             let last = files.logs_after(origin.incarnation, origin.index).find(|it| it.last == log_index);
             let written_at = last.and_then(|it| fs::metadata(dir.join(it.to_string())).ok()?.modified().ok());
             self.backups.push(BackupReach {
@@ -77,21 +88,16 @@ impl FolderStatus {
                 log_written_at: written_at.and_then(|time| time.try_into().ok()),
             });
         }
+        self.problems.dedup();
         self.log_files += files.logs.len();
         for name in &files.logs {
-            let path = dir.join(name.to_string());
-            self.check(&path, || check_log(&path, *name));
-        }
-        let newest = files.backups.last().map(|it| (it.origin.incarnation, files.reach_of(&it.origin)));
-        if let Some((reach, next)) = newest.and_then(|(own, reach)| Some((reach, files.logs_after(own, reach).next()?)))
-        {
-            self.problems.push(format!("the entries {} to {} before {next} are missing", reach + 1, next.first - 1));
+            self.check(&dir.join(name.to_string()), is_encrypted, || read_log(dir, *name).map(drop));
         }
     }
 
     /// An empty file is no output of a program.
-    fn check(&mut self, path: &Path, check: impl FnOnce() -> anyhow::Result<()>) {
-        if !is_plain(path) && fs::metadata(path).is_ok_and(|it| it.len() > 0) {
+    fn check(&mut self, path: &Path, is_encrypted: bool, check: impl FnOnce() -> anyhow::Result<()>) {
+        if is_encrypted && !is_plain(path) && fs::metadata(path).is_ok_and(|it| it.len() > 0) {
             self.unchecked += 1;
         } else if let Err(error) = check() {
             self.problems.push(format!("{}: {error:#}", path.display()));
