@@ -1,5 +1,6 @@
 //! Backups of a running cluster: they are saved and recorded, and leave nothing behind.
 
+mod following;
 mod freshness;
 mod proxy;
 mod sizes;
@@ -174,7 +175,7 @@ async fn a_packed_snapshot_says_how_to_unpack_it() {
             [&restore[..], &[&plain, "--newer", &packed]].concat(),
         ] {
             let refused = cluster.cli(&words);
-            let advice = format!("is compressed with {program}; unpack it first: {program} -d");
+            let advice = format!("is compressed with {program}; to read it, end `aegis restore` with: -- {program} -d");
             assert!(!refused.status.success(), "{words:?}");
             assert!(stderr(&refused).contains(&advice), "{words:?}: {}", stderr(&refused));
         }

@@ -211,6 +211,7 @@ impl<'a> Follower<'a> {
                 self.pause(Step::Backup, BACKUP_PAUSE);
             }
         }
+        self.chain.forget_removed_base();
         let unstored = self.chain.unstored_base().cloned();
         let is_needed = unstored.is_some() || self.chain.needs_backup(Timestamp::now());
         if is_needed && self.backup.is_none() && self.is_due(Step::Backup) && !self.failures.contains_key(&Step::Fetch)

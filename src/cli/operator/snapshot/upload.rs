@@ -11,6 +11,7 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process_group};
+use serde::Serialize;
 use tokio::process::{Child, Command};
 use tokio::time::{Instant, timeout};
 
@@ -23,7 +24,7 @@ const BYTES: &str = "{bytes}";
 const WATCH_INTERVAL: Duration = Duration::from_millis(200);
 
 /// A shell command that stores its standard input under a name.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize)]
 pub(super) struct UploadCommand(String);
 
 impl FromStr for UploadCommand {

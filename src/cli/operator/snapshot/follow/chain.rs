@@ -46,6 +46,10 @@ impl LogChain {
         (self.start, self.end, self.previous) = (index, index, Digest::ZERO);
     }
 
+    pub(super) fn forget_removed_base(&mut self) {
+        self.base.take_if(|it| !it.path.exists());
+    }
+
     pub(super) fn unstored_base(&self) -> Option<&FullBackup> {
         self.base.as_ref().filter(|_| !self.is_base_stored)
     }
@@ -70,11 +74,15 @@ impl LogChain {
     }
 }
 
-/// If this record is lost, files are uploaded again.
+/// If this record is lost, a full backup is saved, and files are uploaded again.
 #[derive(Default, Serialize, Deserialize)]
-struct Uploads {
+struct FollowerRecord {
+    /// The digest of the program and the upload command, if a full backup and all later files were made with them. Another key
+    /// or another store needs a full backup of its own.
+    transfer: Option<Digest>,
+    /// The last full backup that was uploaded.
     backup: Option<PathBuf>,
-    /// The last entry of the last log file.
+    /// The last entry of the last log file that was uploaded.
     log: u64,
 }
 
@@ -84,12 +92,16 @@ pub(super) struct LogFolder {
     own: PathBuf,
     _lock: File,
     transfer: TransferArgs,
-    uploads: Uploads,
+    record: FollowerRecord,
 }
 
 fn create(path: &Path) -> Result<File, Failure> {
     let file = OpenOptions::new().write(true).create(true).truncate(true).mode(secret::FILE_MODE).open(path);
     file.map_err(Failure::context(format!("cannot write in {}", secret::parent(path).display())))
+}
+
+fn digest_of(transfer: &TransferArgs) -> Digest {
+    Digest::of(serde_json::json!([transfer.through, transfer.upload]).to_string())
 }
 
 impl LogFolder {
@@ -103,32 +115,37 @@ impl LogFolder {
             ),
             TryLockError::Error(error) => Failure::context(format!("cannot lock {}", dir.display()))(error),
         })?;
-        let uploads = fs::read(own.with_extension("json")).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
-        Ok(Self {
+        let record = fs::read(own.with_extension("json")).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok());
+        let mut folder = Self {
             dir: dir.to_owned(),
             own,
             _lock: lock,
             transfer: transfer.clone(),
-            uploads: uploads.unwrap_or_default(),
-        })
+            record: record.unwrap_or_default(),
+        };
+        if folder.record.transfer.take_if(|it| *it != digest_of(transfer)).is_some() {
+            folder.save_record()?;
+        }
+        Ok(folder)
     }
 
     /// A folder without files of this incarnation begins after `applied`.
     pub(super) fn resume(&self, files: &BackupFolder, incarnation: u64, applied: u64) -> LogChain {
-        let base = files.backups.iter().rfind(|it| it.origin.incarnation == incarnation && !it.origin.stale).cloned();
+        let base = files.backups.iter().rfind(|it| it.origin.incarnation == incarnation && !it.origin.stale);
+        let base = base.filter(|_| self.record.transfer.is_some()).cloned();
         let base_index = base.as_ref().map(|it| it.origin.index);
         let last = files.logs_after(incarnation, 0).max_by_key(|it| it.last);
-        let end = base_index.max(last.map(|it| it.last)).unwrap_or(applied);
+        let end = last.map(|it| it.last).or(base_index).unwrap_or(applied);
         let uploads = self.transfer.upload.is_some();
         let is_base_stored = !uploads
-            || base.as_ref().is_some_and(|it| self.uploads.backup.as_deref() == it.path.file_name().map(Path::new));
+            || base.as_ref().is_some_and(|it| self.record.backup.as_deref() == it.path.file_name().map(Path::new));
         let later = files.logs_after(incarnation, base_index.unwrap_or(end));
         LogChain {
             incarnation,
-            start: base.as_ref().filter(|it| files.reach_of(&it.origin) == end).map_or(end, |it| it.origin.index),
+            start: base.as_ref().filter(|it| files.reach_of(&it.origin) >= end).map_or(end, |it| it.origin.index),
             end,
-            previous: last.filter(|it| it.last == end).map_or(Digest::ZERO, |it| it.digest),
-            backlog: files.logs.iter().filter(|it| uploads && it.last > self.uploads.log).copied().collect(),
+            previous: last.map_or(Digest::ZERO, |it| it.digest),
+            backlog: files.logs.iter().filter(|it| uploads && it.last > self.record.log).copied().collect(),
             stored_base: base_index.filter(|_| is_base_stored),
             bytes: later.filter_map(|it| fs::metadata(self.dir.join(it.to_string())).ok()).map(|it| it.len()).sum(),
             base,
@@ -148,6 +165,9 @@ impl LogFolder {
         let mut filtered = FilteredFile::start(&written, &self.transfer.through, self.patience())?;
         filtered.put(&bytes).await?;
         filtered.finish().await?;
+        if written.metadata().is_ok_and(|it| it.len() == 0) {
+            return Err(Failure::say(Exit::Failed, "the program after -- has written nothing to standard output"));
+        }
         let path = self.dir.join(name.to_string());
         let kept =
             written.sync_all().and_then(|()| fs::rename(&partial, &path)).and_then(|()| secret::sync_parent(&path));
@@ -165,9 +185,9 @@ impl LogFolder {
             (&self.transfer.upload, chain.backlog.front(), Instant::now() < end)
         {
             command.upload(None, &self.dir.join(name.to_string()), self.patience()).await?;
-            self.uploads.log = name.last;
+            self.record.log = name.last;
             chain.backlog.pop_front();
-            self.record_uploads()?;
+            self.save_record()?;
         }
         Ok(())
     }
@@ -188,14 +208,14 @@ impl LogFolder {
         chain.stored_base = is_stored.then_some(backup.origin.index).or(chain.stored_base);
         (chain.base, chain.is_base_stored) = (Some(backup), is_stored);
         if is_stored && self.transfer.upload.is_some() {
-            self.uploads.backup = name;
-            self.record_uploads()?;
+            self.record.backup = name;
         }
-        Ok(())
+        self.record.transfer = Some(digest_of(&self.transfer));
+        self.save_record()
     }
 
-    fn record_uploads(&self) -> Result<(), Failure> {
-        let text = serde_json::to_string(&self.uploads).map_err(Failure::failed)?;
+    fn save_record(&self) -> Result<(), Failure> {
+        let text = serde_json::to_string(&self.record).map_err(Failure::failed)?;
         secret::replace(&self.own.with_extension("json"), &text).map_err(Failure::failed)
     }
 }
