@@ -92,6 +92,17 @@ async fn a_node_takes_files_only_for_its_own_keys_and_only_once() {
     machines.ok(&format!("aegis init --dir c --renew 1 {THROUGH}"));
     machines.until(&named("first.example")).await;
     machines.ok(&named("ledger.example"));
+
+    machines
+        .ok(&format!("aegis --endpoint https://{host}:8003 --token-file c/operator/admin.token snapshot save backup"));
+    let warns = |options: &str| {
+        let said = machines
+            .ok(&format!("aegis restore backup --operator c/operator --host 127.0.0.1 --dry-run {options} 2>&1"));
+        said.contains("To keep it, restore with --also-named ledger.example")
+    };
+    assert!(!warns(""), "the operator's folder has the name");
+    machines.ok("sed -i s/ledger.example/former.example/ c/operator/cluster.json");
+    assert!(warns("") && !warns("--also-named ledger.example"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
