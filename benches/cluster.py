@@ -1,5 +1,6 @@
 """Helpers for benchmarks: starts a cluster of real nodes on this machine and prints tables."""
 
+import argparse
 import json
 import os
 import pathlib
@@ -118,3 +119,11 @@ def default_binary() -> str:
     cache = os.environ.get("XDG_CACHE_HOME") or f"{os.environ['HOME']}/.cache"
     target = os.environ.get("CARGO_TARGET_DIR") or f"{cache}/aegis/target"
     return f"{target}/release/aegis"
+
+
+def load_parser(description: str | None) -> argparse.ArgumentParser:
+    """A parser with the paths of the binary and of the load generator."""
+    parser = argparse.ArgumentParser(description=description)
+    parser.add_argument("--binary", default=default_binary())
+    parser.add_argument("--generator", default=f"{default_binary()}-load")
+    return parser

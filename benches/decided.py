@@ -18,7 +18,7 @@ from contextlib import ExitStack
 from statistics import median
 from urllib.parse import urlsplit
 
-from cluster import default_binary, state_of_things, table, wait_for
+from cluster import load_parser, state_of_things, table, wait_for
 from systems import BASE, Aegis, Etcd, Load, Setting, ask
 
 # `systems` has added the client to the path.
@@ -91,9 +91,7 @@ def measure(store: Store, etcd: Etcd, parameters: int, args: argparse.Namespace)
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--binary", default=default_binary())
-    parser.add_argument("--generator", default=f"{default_binary()}-load")
+    parser = load_parser(__doc__)
     parser.add_argument("--parameters", type=int, default=100_000)
     parser.add_argument("--seconds", type=int, default=2)
     parser.add_argument("--rounds", type=int, default=3)

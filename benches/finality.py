@@ -4,7 +4,6 @@
 Two clusters take turns. In one, a verdict waits four days, so none is given. In the other, it waits for nothing.
 """
 
-import argparse
 import json
 import pathlib
 import subprocess
@@ -13,7 +12,7 @@ import time
 from contextlib import ExitStack
 from statistics import median, quantiles
 
-from cluster import default_binary, state_of_things, table
+from cluster import load_parser, state_of_things, table
 from systems import Aegis, Setting, ask
 
 # `systems` has added the client to the path.
@@ -54,9 +53,7 @@ def idle(system: Aegis, decisions: int) -> list[object]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--binary", default=default_binary())
-    parser.add_argument("--generator", default=f"{default_binary()}-load")
+    parser = load_parser(__doc__)
     parser.add_argument("--seconds", type=int, default=3)
     parser.add_argument("--rounds", type=int, default=5)
     args = parser.parse_args()

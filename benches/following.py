@@ -4,7 +4,6 @@
 Run `make release` first. Two clusters take turns, and one of them is followed.
 """
 
-import argparse
 import os
 import pathlib
 import subprocess
@@ -13,7 +12,7 @@ import time
 from contextlib import ExitStack
 from statistics import median
 
-from cluster import default_binary, state_of_things, table, wait_for
+from cluster import load_parser, state_of_things, table, wait_for
 from systems import Aegis, Load, Setting
 
 CONNECTIONS = 256
@@ -54,9 +53,7 @@ def replay(system: Aegis, folder: pathlib.Path, ballots: int) -> list[object]:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--binary", default=default_binary())
-    parser.add_argument("--generator", default=f"{default_binary()}-load")
+    parser = load_parser(__doc__)
     parser.add_argument("--seconds", type=int, default=3)
     parser.add_argument("--rounds", type=int, default=10)
     parser.add_argument("--ballots", type=int, default=45_000, help="signed in advance for each round")
