@@ -10,7 +10,7 @@
 //! | [`cluster`] | nodes and an operator in that world; scenarios use it |
 //! | [`invariants`], `durability`, `recovery`, `review` | what must always be true |
 //! | [`plan`], [`faults`], [`lies`], [`run`] | a run that the seed alone chooses |
-//! | [`rotation`], `replacement`, `founding`, `deletions`, `backup` | the operator's work during such a run |
+//! | [`rotation`], `replacement`, `founding`, `deletions`, `backup`, [`following`] | the operator's work during such a run |
 //! | [`protocol`], [`order`], [`fact`] | the messages between the driver and its guests |
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "only tests use it")]
@@ -22,6 +22,7 @@ mod deletions;
 mod durability;
 pub mod fact;
 pub mod faults;
+pub mod following;
 mod founding;
 pub mod invariants;
 pub mod lies;

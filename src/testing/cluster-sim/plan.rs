@@ -39,6 +39,8 @@ pub struct Plan {
     pub deletes: bool,
     /// Whether the cluster is restored in the end, from a backup that was saved during the faults.
     pub restores: bool,
+    /// Whether `aegis snapshot follow` runs.
+    pub follows: bool,
     /// Whether the suspect goes back to a copy of its folder by accident, while a member knows better. It stays honest.
     pub sets_back: bool,
     /// Whether the faults pause at times, so that the cluster must work again.
@@ -85,6 +87,7 @@ impl Plan {
             founds: false,
             deletes: random.chance(400),
             restores: false,
+            follows: false,
             sets_back: false,
             has_lulls: random.chance(600),
             inspects_disks: random.chance(300),
@@ -110,6 +113,7 @@ impl Plan {
         if witnesses == 1 && plan.lies.is_empty() && random.chance(400) {
             plan = plan.without_witness();
         }
+        plan.follows = plan.lies.is_empty() && random.chance(500);
         // Only calm runs test that every ballot counts.
         if is_calm {
             let (faults, lies) = (Vec::new(), Vec::new());
@@ -149,6 +153,7 @@ impl Plan {
             replaced: None,
             founds: false,
             restores: false,
+            follows: false,
             sets_back: false,
             ..plan
         };

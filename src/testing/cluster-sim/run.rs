@@ -8,6 +8,7 @@ use crate::backup::Backup;
 use crate::cluster::{AGENTS, CLIENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, WAITING_TIME};
 use crate::faults::{Fault, Repair, once};
+use crate::following::{self, Following};
 use crate::founding::Appointment;
 use crate::lies::{self, Lie};
 use crate::order::Load;
@@ -39,6 +40,7 @@ pub struct Run {
     appointment: Option<Appointment>,
     deletions: Option<Deletions>,
     backup: Option<Backup>,
+    following: Option<Following>,
     ongoing: Vec<Ongoing>,
     /// The times in which a ballot may not have reached the seats.
     disturbances: Vec<Range<u64>>,
@@ -80,8 +82,10 @@ impl Run {
             // Each restart upgrades a node.
             cluster.set("cluster.level_max", aegis_ledger::Level::LATEST.number());
         }
+        let following = plan.follows.then(|| Following::begin(&mut cluster, &plan));
         Self {
             cluster,
+            following,
             club,
             rotation,
             replacement,
@@ -114,6 +118,9 @@ impl Run {
             self.rotate();
             self.replace();
             self.appoint();
+            if let Some(following) = &mut self.following {
+                following.disturb(&mut self.cluster);
+            }
             if self.plan.has_committee && self.cluster.world.random.chance(60) {
                 self.check_headline();
             }
@@ -137,6 +144,9 @@ impl Run {
             // A seat without its new key holds no ballots.
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
+        if let Some(following) = &mut self.following {
+            following.repair(&mut self.cluster);
+        }
         let mut review = Review {
             first_level: self.plan.level,
             clients: Some(clients),
@@ -147,9 +157,14 @@ impl Run {
         };
         review.check(&mut self.cluster);
         review::replay_steps(&mut self.cluster, &self.plan);
+        self.following.iter().for_each(|it| it.review(&mut self.cluster));
         if let Some(backup) = self.backup.take() {
-            backup.restore(&mut self.cluster, self.plan.deletes);
+            match &self.following {
+                Some(_) if self.cluster.world.random.chance(500) => following::restore(&mut self.cluster),
+                _ => backup.restore(&mut self.cluster, self.plan.deletes),
+            }
             review.check(&mut self.cluster);
+            self.following.iter().for_each(|it| it.review(&mut self.cluster));
         }
     }
 

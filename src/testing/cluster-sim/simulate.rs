@@ -15,7 +15,7 @@ use aegis_simulation::run::Run;
 use clap::Parser;
 
 /// Many seeds are a good test only if each of these occurs. The texts are parts of lines in the trace.
-const RARE_EVENTS: [&str; 12] = [
+const RARE_EVENTS: [&str; 14] = [
     " enter_with_value",
     " certify_change",
     "the doctor's headline is tested",
@@ -28,6 +28,8 @@ const RARE_EVENTS: [&str; 12] = [
     r#""outcome":"contested""#,
     "storage failed",
     "restore --from-nodes",
+    "restore followed",
+    "so a new full backup is saved",
 ];
 /// With this many seeds, a rare event that never occurs is a failure.
 const SEEDS_FOR_ALL_EVENTS: u64 = 500;

@@ -24,6 +24,8 @@ pub use crate::world::PEER_PORT;
 use crate::world::{Exit, Host, ProcessId, World};
 pub use slowness::Slowness;
 
+/// The host of `aegis snapshot follow`.
+pub const FOLLOWER: Host = 99;
 /// The host of the commands and of the driver's own requests.
 pub const OPERATOR: Host = 100;
 pub const CLIENTS: Host = 101;
@@ -177,6 +179,7 @@ impl Cluster {
         let folder = self.world.path("").display().to_string();
         let event = event.to_string().replace(&folder, "");
         let who = match host {
+            FOLLOWER => "follower".to_owned(),
             OPERATOR => "operator".to_owned(),
             CLIENTS => "clients".to_owned(),
             node => format!("node {node}"),

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::{API_PORT, Cluster, OPERATOR, PEER_PORT};
 use crate::invariants::Invariants;
-use crate::world::{Exit, ProcessId, address, disk};
+use crate::world::{Exit, Host, ProcessId, address, disk};
 
 impl Cluster {
     pub fn endpoint(id: u64) -> String {
@@ -15,7 +15,11 @@ impl Cluster {
 
     /// Starts `aegis` as the administrator. Spaces separate the words of `line`, except between single quotes.
     pub fn spawn_cli(&mut self, line: &str) -> ProcessId {
-        self.note(OPERATOR, format_args!("aegis {line}"));
+        self.spawn_cli_on(OPERATOR, line)
+    }
+
+    pub(crate) fn spawn_cli_on(&mut self, host: Host, line: &str) -> ProcessId {
+        self.note(host, format_args!("aegis {line}"));
         let endpoints = self.endpoints();
         let environment =
             [("AEGIS_ENDPOINT", endpoints.join(",")), ("AEGIS_TOKEN_FILE", "c/operator/admin.token".to_owned())];
@@ -27,7 +31,7 @@ impl Cluster {
                 _ => words.push(part),
             }
         }
-        self.world.spawn(OPERATOR, &words, &environment)
+        self.world.spawn(host, &words, &environment)
     }
 
     pub fn cli(&mut self, line: &str) -> Exit {

@@ -46,6 +46,7 @@ pub enum Invariant {
     UsedOnce,
     NoGap,
     OneVerdict,
+    BackupReplays,
 }
 
 impl fmt::Display for Invariant {
@@ -68,13 +69,14 @@ impl fmt::Display for Invariant {
             Self::UsedOnce => "an approval is used once",
             Self::NoGap => "a client gets every event, once and in order",
             Self::OneVerdict => "a proposal that has ended gets one verdict, the right one, and not before its time",
+            Self::BackupReplays => "the follower's files replay to the cluster's tables, without a gap or an overlap",
         };
         write!(f, "invariant {} ({sentence})", *self as u8)
     }
 }
 
 impl Invariant {
-    pub const COUNT: usize = Self::OneVerdict as usize;
+    pub const COUNT: usize = Self::BackupReplays as usize;
 
     /// Returns how often this thread has tested each invariant since the last call.
     pub fn take_counts() -> BTreeMap<Self, u64> {
@@ -138,6 +140,11 @@ impl Invariants {
     /// The leader that any node has named last.
     pub(crate) const fn last_leader(&self) -> Option<Host> {
         self.last_leader
+    }
+
+    /// The digests that the nodes have computed of their tables, by the index.
+    pub(crate) fn hashed_tables(&self) -> BTreeMap<u64, String> {
+        self.tables.iter().map(|((_, index), digest)| (*index, digest.clone())).collect()
     }
 
     pub(crate) fn note_start(&mut self, node: Host) {

@@ -5,6 +5,7 @@ use std::panic::{self, AssertUnwindSafe};
 use aegis_simulation::cluster::{AGENTS, Cluster};
 use aegis_simulation::fact::{Fact, LogLine};
 use aegis_simulation::faults::Fault;
+use aegis_simulation::following;
 use aegis_simulation::invariants::{Invariant, Invariants};
 use aegis_simulation::lies::Lie;
 use aegis_simulation::plan::Plan;
@@ -205,6 +206,22 @@ fn a_write_that_is_lost_after_a_lie() {
         &Fact::Logged(LogLine { message: "PROPOSAL_CREATED".to_owned(), fields, ..LogLine::default() }),
     );
     assert_names(failure(run, |run| run.play(seconds(1))), Invariant::NothingLost);
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn a_log_file_that_the_follower_loses() {
+    let plan = Plan { follows: true, kept_entries: 10_000, has_committee: false, witnesses: 0, ..calm_plan(1) };
+    let found = failure(Run::new(plan), |run| {
+        for title in ["Lost", "Kept"] {
+            run.cluster.decide(1, title);
+            following::wait_for_backup(&mut run.cluster);
+        }
+        let logs = following::files(&run.cluster).logs;
+        std::fs::remove_file(following::path(&run.cluster, logs[logs.len() - 2])).unwrap();
+        run.play(seconds(1));
+    });
+    assert_names(found, Invariant::BackupReplays);
 }
 
 #[test]

@@ -35,6 +35,7 @@ pub fn calm_plan(seed: u64) -> Plan {
         founds: false,
         deletes: false,
         restores: false,
+        follows: false,
         sets_back: false,
         has_lulls: false,
         inspects_disks: false,
@@ -65,7 +66,7 @@ fn the_invariants_hold_for_three_seats_and_a_wrong_clock() {
 #[test]
 #[ignore = "`make test-rest` runs it"]
 fn two_runs_really_test_every_invariant() {
-    trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
+    trace(Plan { inspects_disks: true, follows: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
     let rotated = trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);
     assert!(rotated.contains(" certify_change"), "the replay has met no change of the committee");
     let tested = Invariant::take_counts();
@@ -159,6 +160,21 @@ fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
         ["Waiting begins", "PowerLoss begins", " restore saved-"].iter().all(|line| trace.contains(line))
     };
     assert!((2..7).any(|seed| has_all(trace(Plan { seed, ..plan.clone() }, 15))));
+}
+
+#[test]
+#[ignore = "`make test-rest` runs it"]
+fn the_follower_meets_elections_a_purge_and_a_restore_from_its_files() {
+    let plan = Plan {
+        follows: true,
+        restores: true,
+        kept_entries: 5,
+        faults: vec![Fault::Blackout, Fault::Transfer],
+        pause_ms_max: 2_000,
+        ..calm_plan(1)
+    };
+    let has_all = |trace: String| ["are purged", "restore followed"].iter().all(|line| trace.contains(line));
+    assert!((1..9).any(|seed| has_all(trace(Plan { seed, ..plan.clone() }, 15))));
 }
 
 #[test]

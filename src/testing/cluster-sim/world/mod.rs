@@ -108,6 +108,11 @@ impl World {
         self.next_process
     }
 
+    /// Returns the messages of a process that runs.
+    pub fn stderr(&self, id: ProcessId) -> String {
+        self.guests[&id].process.stderr()
+    }
+
     pub fn kill(&mut self, id: ProcessId) {
         drop(self.remove(id));
     }

@@ -69,6 +69,10 @@ impl Process {
         self.outputs[0].path().to_owned()
     }
 
+    pub(super) fn stderr(&self) -> String {
+        fs::read_to_string(&self.outputs[1]).unwrap()
+    }
+
     pub(super) fn send(&self, message: &impl Serialize) {
         protocol::send(self.child.stdin.as_ref().unwrap(), message).expect("a guest that waits cannot end");
     }
@@ -84,8 +88,7 @@ impl Process {
 
     pub(super) fn exit(mut self) -> Exit {
         let code = self.child.wait().unwrap().code();
-        let [stdout, stderr] = self.outputs.each_ref().map(|file| fs::read_to_string(file).unwrap());
-        Exit { code, stdout, stderr }
+        Exit { code, stdout: fs::read_to_string(&self.outputs[0]).unwrap(), stderr: self.stderr() }
     }
 }
 
