@@ -96,13 +96,18 @@ impl<'a> HistoryReader<'a> {
             BackupFolder::default()
         };
         let mut reader = Self { args, folder, genesis, inventory, dir, files, history: ReplayedHistory::default() };
-        let strangers = reader.files.strangers.iter().filter(|_| replays).map(|it| it.display().to_string());
+        let base =
+            if is_folder { reader.choose(&mut context.console)? } else { reader.open(&mut context.console, path)? };
+        let strangers = reader
+            .files
+            .strangers
+            .iter()
+            .filter(|it| replays && !reader.inventory.has_opened(it))
+            .map(|it| it.display().to_string());
         reader.warn(
             "these files were not read, since they are of another cluster, renamed, or damaged",
             strangers.collect(),
         );
-        let base =
-            if is_folder { reader.choose(&mut context.console)? } else { reader.open(&mut context.console, path)? };
         if base.summary.cluster_id != genesis.cluster_id() {
             return Ok((base, reader.history));
         }

@@ -84,6 +84,10 @@ impl Inventory {
         Ok(self.opened.entry(path.to_owned()).or_insert(opened).clone())
     }
 
+    pub(super) fn has_opened(&self, path: &Path) -> bool {
+        path.canonicalize().is_ok_and(|real| self.opened.keys().any(|it| it.canonicalize().is_ok_and(|it| it == real)))
+    }
+
     pub(super) const fn decrypts(&self) -> bool {
         !self.program.is_empty()
     }

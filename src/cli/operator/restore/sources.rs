@@ -149,11 +149,17 @@ impl RestoreSources {
         let newer = files.backups.into_iter().filter(|it| it.origin.index > index || it.origin.index == 0);
         let (readable, encrypted): (Vec<_>, Vec<_>) =
             newer.partition(|it| self.inventory.decrypts() || position_of(&it.path).is_some());
-        let unread = files.strangers.into_iter().filter(|it| has_backup_extension(it));
+        let unread =
+            files.strangers.into_iter().filter(|it| has_backup_extension(it) && !self.inventory.has_opened(it));
         let unread = Vec::from_iter(unread.chain(encrypted.into_iter().map(|it| it.path)));
+        let remedy = if self.inventory.decrypts() {
+            "Name the newest of\nthem with --newer"
+        } else {
+            "Add `--` and the program that decrypts\nthem"
+        };
         self.old.warnings.extend(unread.last().map(|last| {
             format!(
-                "backups that are encrypted or damaged were not read: {}, such as {}. Add `--` and the program that decrypts\nthem, so that the restore knows their revocations and settings.",
+                "backups that are encrypted or damaged were not read: {}, such as {}. {remedy}, so that the restore knows their revocations and settings.",
                 unread.len(), last.display()
             )
         }));

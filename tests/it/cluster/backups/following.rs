@@ -75,3 +75,20 @@ async fn the_decrypted_data_of_a_restore_is_private_and_leaves_with_the_command(
         assert!(code == 0 || stderr(&ended).contains(&snapshots(&folder)[0]), "{}", stderr(&ended));
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_the_encrypted_backups_that_a_restore_has_not_read_are_named_so() {
+    let cluster = Cluster::start(1).await;
+    let folder = folder(&cluster);
+    let [old, new] = ["old.aegis", "new.aegis"].map(|name| folder.join(name).to_str().unwrap().to_owned());
+    for file in [&old, &new] {
+        cluster.cli_ok(&["snapshot", "save", file, "--", "gzip"]);
+    }
+    let drill = |options: &[&str]| {
+        let said = cluster.cli(&[&["restore", &old, "--dry-run"], options, &["--", "gzip", "-d"]].concat());
+        assert!(said.status.success(), "{}", stderr(&said));
+        String::from_utf8([said.stdout, said.stderr].concat()).unwrap()
+    };
+    assert!(drill(&[]).contains(&format!("were not read: 1, such as {new}. Name the newest")));
+    assert!(!drill(&["--newer", &new]).contains("were not read"));
+}
