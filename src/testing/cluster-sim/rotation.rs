@@ -102,6 +102,10 @@ impl Rotation {
     /// The seats sign with the same key, without the liar. Only a key that some seat never had may be locked, and an alarm
     /// must say so. After a restore the seats make a new key, since snapshots have no shares.
     pub fn review(&self, cluster: &mut Cluster, is_restored: bool) {
+        // Three seats make no signing key.
+        if cluster.ids().len() < 4 {
+            return;
+        }
         let via = cluster.running()[0];
         let subject = certified_subject(cluster, via);
         let path = format!("/proposals/{subject}/signature");
