@@ -66,8 +66,8 @@ fn the_invariants_hold_for_three_seats_and_a_wrong_clock() {
 #[test]
 #[ignore = "`make test-rest` runs it"]
 fn two_runs_really_test_every_invariant() {
-    trace(Plan { inspects_disks: true, follows: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
-    let rotated = trace(Plan { rotated: Some(2), deletes: true, ..calm_plan(1) }, 5);
+    trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
+    let rotated = trace(Plan { rotated: Some(2), deletes: true, follows: true, ..calm_plan(1) }, 5);
     assert!(rotated.contains(" certify_change"), "the replay has met no change of the committee");
     let tested = Invariant::take_counts();
     assert_eq!(tested.len(), Invariant::COUNT, "{tested:?}");
