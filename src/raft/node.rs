@@ -594,6 +594,11 @@ impl RaftNode {
         self.roster.removed_members()
     }
 
+    /// Returns true if the log has removed this node, or if the voters say so.
+    pub fn is_removed(&self) -> bool {
+        self.removed_members().contains(&self.id.get()) || self.status().leaderless.is_some_and(|it| it.is_removed)
+    }
+
     /// Completes when a failure has stopped the node. The process must then exit with an error. Never completes if the
     /// node is shut down normally.
     pub async fn failed(&self) -> String {

@@ -31,7 +31,7 @@ async fn status_describes_the_node_and_the_cluster() {
         ("term", json!(3)),
         ("applied_index", json!(world.node.index())),
         ("version", json!("0.0.0")),
-        ("alarms", json!([{"code": "test", "detail": "an alarm", "remedy": null, "since": null}])),
+        ("alarms", json!([{"code": "low_space", "detail": "an alarm", "remedy": null, "since": null}])),
     ] {
         assert_eq!(status[field], value, "{field}");
     }
@@ -57,7 +57,7 @@ async fn health_fails_if_one_check_fails() {
     assert_eq!(healthy["status"], "ok");
     let names: Vec<_> = healthy["parts"].as_array().unwrap().iter().map(|part| &part["name"]).collect();
     assert_eq!(names, ["process", "leader"]);
-    assert_eq!(healthy["alarms"][0]["code"], "test");
+    assert_eq!(healthy["alarms"][0]["code"], "low_space");
     world.node.set_faults(|faults| faults.unready = true);
     for path in ["//health", "//readyz"] {
         let reply = world.get(path).send().await.ok(503);

@@ -11,7 +11,7 @@ use crate::support::events::TestSubscriber;
 use crate::support::world::{ADMIN, ApiWorld};
 
 /// An operator needs these to see the state, to save a backup, and to let the level rise.
-const AT_EVERY_LEVEL: [&str; 24] = [
+const AT_EVERY_LEVEL: [&str; 25] = [
     "GET /docs",
     "GET /docs/",
     "GET /docs/{file}",
@@ -27,6 +27,7 @@ const AT_EVERY_LEVEL: [&str; 24] = [
     "GET /erasures",
     "GET /cluster/settings",
     "GET /cluster/log",
+    "GET /cluster/logs",
     "GET /cluster/snapshot",
     "GET /cluster/snapshot/stream",
     "GET /cluster/drafts",

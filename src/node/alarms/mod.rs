@@ -103,7 +103,7 @@ impl NodeAlarms {
         if let Some(index) = self.raft.unreadable() {
             let remedy = "if other nodes run a newer version, install it; otherwise a leader has lied, so keep the data folders of all nodes";
             alarms.push(Alarm::new(Condition::EntryUnreadable, left_raft(index)).with_remedy(remedy));
-        } else if status.leaderless.as_ref().is_some_and(|it| it.is_removed) {
+        } else if self.raft.is_removed() {
             let remedy = "stop it, and take it out of the endpoints of all clients";
             alarms.push(Alarm::new(Condition::NodeRemoved, REMOVED).with_remedy(remedy));
         } else if let Err(detail) = leader(&status) {

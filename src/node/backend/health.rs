@@ -26,7 +26,7 @@ pub(super) async fn readiness(
     comparisons: &Comparisons,
 ) -> Vec<HealthPart> {
     let status = raft.status();
-    if status.leaderless.as_ref().is_some_and(|it| it.is_removed) {
+    if raft.is_removed() {
         return vec![HealthPart { name: "member".to_owned(), ok: false, detail: REMOVED.to_owned() }];
     }
     let leader = leader(&status);

@@ -74,6 +74,7 @@ renew() {
 # members <number>: whether there are so many, all of them have the log, and one leads.
 members() {
     aegis status | awk -v wanted="$1" '
+        /^$/ { listed = 0 }
         listed { members++; sound += ($4 == "leading" || $4 == "following") && $5 == 0; leads += $4 == "leading" }
         /^NODE/ { listed = 1 }
         END { exit !(members == wanted && sound == wanted && leads == 1) }'

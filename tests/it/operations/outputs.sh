@@ -152,6 +152,7 @@ shows cluster add-learner 2 --name node-2 --peer-address "$HOST:8014" --api-addr
 answers 8013/readyz
 shows cluster move 2 --peer-address "$HOST:8014" --api-address "$HOST:8013"
 shows cluster compare
+shows cluster logs --recent
 aegis init --dir c --add-node --standby --host "$HOST"
 node 3
 shows cluster replace 2 --with 3 --yes

@@ -498,8 +498,10 @@ async fn ten_years_of_neglect_are_repaired(shell: &mut Shell) {
         shell.paste_with(&cluster, ends, RemedyCommand::Renew { id }, clock.rule());
         fs::remove_dir_all(cluster.data().join(format!("renewed-{id}"))).unwrap();
     }
-    let waiting = with_code(&found, "uncertified").unwrap();
-    let seats = shell.paste(&cluster, waiting, RemedyCommand::CommitteeStatus);
+    assert_eq!(with_code(&found, "uncertified").unwrap()["part_of"], "node_silent");
+    // This is the remedy of that finding if no silent seat explains it.
+    let waiting = serde_json::json!({"remedy": RemedyCommand::CommitteeStatus.to_string()});
+    let seats = shell.paste(&cluster, &waiting, RemedyCommand::CommitteeStatus);
     assert!(seats.contains("silent"), "{seats}");
     let old = with_code(&found, "backup_old").unwrap();
     shell.paste_with(&cluster, old, RemedyCommand::SaveSnapshot, clock.rule());

@@ -289,8 +289,8 @@ fn the_clients_of_the_newest_release_vote_wait_and_verify() {
     let copy = tempfile::tempdir().unwrap();
     // The two `sed` commands follow the changelog's step about ties.
     let script = r#"git archive "$0" clients tests/clients | tar -x -C "$1" && cd "$1/tests/clients" &&
-        sed -i 's/"options": /"metadata": {"aegis": {"tie": "by_id"}}, &/' agents.py &&
-        sed -i "s/options: /metadata: { aegis: { tie: 'by_id' } }, &/" agents.mjs"#;
+        sed -i 's/"options": /"metadata": {"aegis": {"tie": "by_id"}}, &/; s/^series = {/&"tie": "by_id", /' agents.py &&
+        sed -i "s/options: /metadata: { aegis: { tie: 'by_id' } }, &/; s/^const series = {/& tie: 'by_id',/" agents.mjs"#;
     let mut extract = Command::new("bash");
     extract.args(["-o", "pipefail", "-c", script, NEWEST]).arg(copy.path()).current_dir(project(""));
     assert!(extract.status().unwrap().success());

@@ -121,9 +121,10 @@ impl Examination {
             finding.since(since.map(|since| since.min(self.now)))
         });
         let mut findings: Vec<_> = clock::finding(ahead).into_iter().chain(findings).collect();
-        finding::relate(&mut findings);
-        committee::complete_remedies(self, &mut findings);
-        restore::complete_remedies(&mut findings);
+        finding::relate(&mut findings, |related| {
+            committee::complete_remedies(self, related);
+            restore::complete_remedies(related);
+        });
         Diagnosis { health: self.health(&findings), findings }
     }
 

@@ -44,3 +44,10 @@ fn a_read_after_a_write_takes_about_as_long_on_a_witness_as_on_a_voter() {
     });
     assert!(witness_ms <= follower_ms + 2 * u64::from(WRITES), "{follower_ms} and {witness_ms}");
 }
+
+#[test]
+fn a_witness_reads_no_log_of_another_node() {
+    let cluster = &mut begun(Cluster::with_committee());
+    cluster.get(1, &format!("/cluster/logs?member={WITNESS}")).is(200);
+    cluster.get(WITNESS, "/cluster/logs?member=1").is(409);
+}

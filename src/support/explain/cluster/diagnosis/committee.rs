@@ -32,7 +32,7 @@ pub(super) fn complete_remedies(examined: &Examination, findings: &mut [Finding]
     for seat in status.committee.iter().flat_map(|committee| &committee.silent_seats) {
         let proposed = examined.proposed_keys.get(seat).filter(|_| lost_quorum_remedy(status).is_none());
         let is_about_seat = |it: &&mut Finding| it.subject.as_deref().or(it.node.as_deref()) == Some(seat.as_str());
-        for cause in findings.iter_mut().filter(is_about_seat) {
+        for cause in findings.iter_mut().filter(|it| it.part_of.is_none()).filter(is_about_seat) {
             match (cause.code.known(), proposed) {
                 (Some(Condition::SeatSilent | Condition::SeatSetBack), Some(id)) => {
                     cause.remedy = format!("{id} proposes a new key for the seat; ask the agents to vote");

@@ -24,7 +24,7 @@ pub struct Finding {
     /// Whether the remedy begins with stopping all nodes.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stops_nodes: bool,
-    /// The code of the finding that explains this one, and whose remedy is to be followed instead.
+    /// The code of the finding that explains this one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub part_of: Option<Condition>,
     /// The findings that this one explains, like `seat_silent` or `no_leader on node-2`.
@@ -129,8 +129,9 @@ impl Finding {
     }
 }
 
-/// Sorts findings by urgency, and marks those that an earlier one explains. It removes none.
-pub(super) fn relate(findings: &mut [Finding]) {
+/// Sorts findings by urgency, and marks those that an earlier one explains. It removes none. `complete` may then change the
+/// remedies of the causes, which their parts share: a part's own remedy could do harm.
+pub(super) fn relate(findings: &mut [Finding], complete: impl FnOnce(&mut [Finding])) {
     findings.sort_by_key(|it| (it.code.clone(), it.node.is_some()));
     let mut roots = Vec::new();
     for index in 0..findings.len() {
@@ -138,9 +139,15 @@ pub(super) fn relate(findings: &mut [Finding]) {
         let root = earlier.iter().position(|it| it.explains(finding)).map_or(index, |cause| roots[cause]);
         roots.push(root);
         if let Some(cause) = earlier.get_mut(root) {
-            finding.part_of = cause.code.known();
+            (finding.part_of, finding.stops_nodes) = (cause.code.known(), cause.stops_nodes);
             let place = finding.node.as_ref().or(finding.subject.as_ref());
             cause.parts.push(place.map_or(finding.code.to_string(), |place| format!("{} on {place}", finding.code)));
+        }
+    }
+    complete(findings);
+    for (index, root) in roots.into_iter().enumerate() {
+        if let Ok([part, cause]) = findings.get_disjoint_mut([index, root]) {
+            part.remedy.clone_from(&cause.remedy);
         }
     }
 }

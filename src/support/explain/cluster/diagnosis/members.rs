@@ -74,7 +74,13 @@ fn no_leader(examined: &Examination) -> Option<Finding> {
             distrusted.join(" and ")
         )
     };
-    Some(Finding::new(Condition::NoLeader, "it has no leader", remedy).since(Some(since)))
+    // The node's own alarm names the voters that must come back.
+    let alarm = examined.status.alarms.iter().find(|alarm| alarm.code == Condition::NoLeader);
+    let told = alarm.map(|it| format!(". {} says: {}", examined.status.node_name, it.problem()));
+    Some(
+        Finding::new(Condition::NoLeader, format!("it has no leader{}", told.unwrap_or_default()), remedy)
+            .since(Some(since)),
+    )
 }
 
 /// Finds a leader that no other voter can call. If only one node fails to call it, the fault may be on either side.

@@ -28,7 +28,7 @@ pub(super) fn from_newest(examined: &Examination) -> String {
 }
 
 pub(super) fn complete_remedies(findings: &mut [Finding]) {
-    let stops_nodes = findings.iter().any(|it| it.stops_nodes && it.part_of.is_none());
+    let stops_nodes = findings.iter().any(|it| it.stops_nodes);
     let mut causes = findings.iter_mut().filter(|it| it.part_of.is_none());
     if stops_nodes {
         for lost in causes.filter(|it| it.code == Condition::FilesLost) {
