@@ -140,7 +140,7 @@ pub(super) fn relate(findings: &mut [Finding], complete: impl FnOnce(&mut [Findi
         roots.push(root);
         if let Some(cause) = earlier.get_mut(root) {
             (finding.part_of, finding.stops_nodes) = (cause.code.known(), cause.stops_nodes);
-            let place = finding.node.as_ref().or(finding.subject.as_ref());
+            let place = finding.subject.as_ref().or(finding.node.as_ref());
             cause.parts.push(place.map_or(finding.code.to_string(), |place| format!("{} on {place}", finding.code)));
         }
     }
