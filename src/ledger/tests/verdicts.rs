@@ -263,6 +263,14 @@ fn a_correction_of_the_time_lets_no_seat_sign_before_the_waits_have_passed() {
 
         decided(&mut world, "aaa");
         assert_eq!(correct(&mut world, true_time), wait_s, "{votes:?}");
+
+        // A leader can hold back the signatures of the first head until after the correction.
+        for seat in 0..3 {
+            let signatures = world.head_signatures(&secret(VALIDATOR + seat).public());
+            world.run(Principal::System, Command::SignVerdicts(signatures)).unwrap();
+        }
+        let next = query::head_tasks(&world.tables, &world.genesis, &secret(VALIDATOR).public()).unwrap().remove(0);
+        assert_eq!((next.head.size > 1, (next.not_before.0 - true_time) / 1_000), (true, wait_s), "{votes:?}");
     }
 }
 

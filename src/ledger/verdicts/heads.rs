@@ -207,7 +207,11 @@ impl Ledger {
         }
         tx.put((space, size), &unsigned.signed);
         match tx.read::<VerdictLog>(space)?.filter(|log| log.tree.size() > size) {
-            Some(log) => tx.put(space, &UnsignedHead::of(space, &log, tx.time)),
+            Some(log) => {
+                // The signatures may be from before a correction of the time, whose wait also holds for the later verdicts.
+                let next = UnsignedHead::of(space, &log, tx.time);
+                tx.put(space, &UnsignedHead { not_before: next.not_before.max(unsigned.not_before), ..next });
+            }
             None => tx.remove::<UnsignedHead>(space),
         }
         Ok(())
