@@ -38,7 +38,7 @@ fn set_back(examined: &Examination) -> Option<Finding> {
         && examined.status.leaderless_since.is_some();
     (lacks_seats || lacks_leader).then(|| {
         let problem = "too many nodes were set back to older copies of their data";
-        let finding = Finding::new(Condition::ClusterSetBack, problem, restore::from_newest(examined));
+        let finding = Finding::new(Condition::ClusterSetBack, problem, restore::from_newest(examined, &examined.nodes));
         finding.stopping_nodes().provisional(!lacks_seats)
     })
 }

@@ -58,7 +58,8 @@ fn no_leader(examined: &Examination) -> Option<Finding> {
         _ if examined.status.restore_is_pending => after_restore(examined),
         _ => format!(
             "bring back more than half of the voting nodes; if their disks are lost for good, {}",
-            restore::from_newest(examined)
+            // A witness could claim the longest log, and so get its own tables restored.
+            restore::from_newest(examined, examined.voters().filter_map(|voter| examined.reading(voter)))
         ),
     };
     let voters = examined.status.members.iter();

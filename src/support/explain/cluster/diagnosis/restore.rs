@@ -1,5 +1,6 @@
 //! The remedies that stop all nodes, and what must happen before them.
 
+use aegis_answers::node::NodeReading;
 use aegis_answers::{Condition, RemedyCommand};
 
 use super::{Examination, Finding};
@@ -17,10 +18,9 @@ pub(super) fn from_nodes() -> String {
 }
 
 /// Restores the data of the node with the longest log. If that node loses its data when it stops, its snapshot has the data.
-pub(super) fn from_newest(examined: &Examination) -> String {
+pub(super) fn from_newest<'n>(examined: &Examination, nodes: impl IntoIterator<Item = &'n NodeReading>) -> String {
     let asked = examined.status.node_id.0;
-    let newest =
-        examined.nodes.iter().max_by_key(|it| (it.last_index, !it.raises(Condition::FilesLost), it.id == asked));
+    let newest = nodes.into_iter().max_by_key(|it| (it.last_index, !it.raises(Condition::FilesLost), it.id == asked));
     match newest {
         Some(node) if node.raises(Condition::FilesLost) => run(RemedyCommand::RestoreSnapshot),
         _ => run(RemedyCommand::RestoreSurvivor { id: newest.map_or(asked, |node| node.id) }),

@@ -345,3 +345,12 @@ fn a_member_that_has_told_nothing_is_not_healthy() {
     assert_eq!(related(&found.findings), [(Condition::NotExamined, None)]);
     assert!(!found.health.is_good);
 }
+
+#[test]
+fn a_node_without_a_vote_cannot_make_itself_the_survivor() {
+    let found = findings(|status, nodes| {
+        (status.leader, status.leaderless_since) = (None, Some(Time(LedgerTime(1))));
+        (nodes[1].last_index, nodes[3].last_index) = (Some(7), Some(u64::MAX));
+    });
+    assert!(found[0].remedy.contains("`aegis restore --survivor 2`"), "{found:?}");
+}
