@@ -114,7 +114,7 @@ pub enum ClientError {
     Invalid(AnyError),
 }
 
-/// Why no node has answered. Of several causes, an error has the last one in this list.
+/// The reason why no node has answered. If the nodes fail for different reasons, the error has the greatest variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum UnreachableCause {

@@ -35,7 +35,7 @@ pub struct NodeLog {
 /// A line of a node's log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct NodeLogLine {
-    /// When the node wrote it, by its own clock.
+    /// The time of the line, by the node's clock.
     #[schema(value_type = String, format = DateTime)]
     pub time: Timestamp,
     /// Its severity.

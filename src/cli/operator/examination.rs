@@ -15,7 +15,7 @@ use crate::terminal::failure::Failure;
 
 const TOKEN_REFUSED: Option<&str> = Some("unauthenticated");
 
-/// What a member has answered this machine.
+/// The result of calling a member at its own address.
 pub(super) struct NodeVisit {
     pub(super) member: Member,
     /// Whether the member's address is among the endpoints. Other members may be behind a load balancer.

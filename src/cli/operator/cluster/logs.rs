@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use aegis_answers::cluster::{LogLevel, Member, NodeLogLine};
+use aegis_answers::cluster::{LogLevel, Member, NodeLog, NodeLogLine};
 use aegis_client::{Client, ClientError};
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
@@ -32,12 +32,6 @@ pub(crate) struct LogsArgs {
     recent: bool,
 }
 
-/// What a node has answered to one request.
-enum LogNews {
-    Lines { lines: Vec<NodeLogLine>, is_cut: bool },
-    Failure(ClientError),
-}
-
 pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &LogsArgs) -> Result<(), Failure> {
     let status = client.status().await?.value;
     // Only a refusal for the node that was asked shows that the caller may read no logs at all.
@@ -50,14 +44,14 @@ pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &LogsA
         let name = plain(&member.name);
         let was_silent = silent.extract_if(.., |it| *it == member.id).count() > 0;
         match news {
-            LogNews::Lines { lines, .. } if args.recent => recent.extend(lines.into_iter().map(|it| (member, it))),
-            LogNews::Lines { lines, is_cut } => {
+            Ok(NodeLog { lines, .. }) if args.recent => recent.extend(lines.into_iter().map(|it| (member, it))),
+            Ok(NodeLog { lines, is_cut, .. }) => {
                 if is_cut {
                     context.console.warn(format_args!("lines of {name} are missing: it wrote too many, or restarted"));
                 }
                 lines.iter().try_for_each(|line| print(context, member, line))?;
             }
-            LogNews::Failure(error) => {
+            Err(error) => {
                 if !was_silent {
                     context.console.warn(format_args!("{name} sends no lines: {error}"));
                 }
@@ -76,17 +70,15 @@ fn follow<'a>(
     member: &'a Member,
     args: &'a LogsArgs,
     ends_at: Option<Instant>,
-) -> impl Stream<Item = (&'a Member, LogNews)> {
+) -> impl Stream<Item = (&'a Member, Result<NodeLog, ClientError>)> {
     let first = Some((args.recent.then_some(0), Duration::ZERO));
     stream::unfold(first, move |state| async move {
         let (from, pause) = state?;
         sleep(pause).await;
         let is_last = args.recent || ends_at.is_some_and(|end| Instant::now() >= end);
-        let (news, from) = match client.log_lines(member.id, args.level, from).await.map(|it| it.value) {
-            Ok(log) => (LogNews::Lines { lines: log.lines, is_cut: log.is_cut }, Some(log.next)),
-            // A node that comes back has written all its lines since.
-            Err(error) => (LogNews::Failure(error), from.or(Some(0))),
-        };
+        let news = client.log_lines(member.id, args.level, from).await.map(|it| it.value);
+        // A node that comes back has written all its lines since.
+        let from = news.as_ref().map_or(from.or(Some(0)), |log| Some(log.next));
         Some(((member, news), (!is_last).then_some((from, PAUSE))))
     })
 }

@@ -54,7 +54,7 @@ pub struct Examination {
     pub proposed_keys: BTreeMap<SeatName, ProposalNo>,
     /// The nodes whose API should have answered and did not, by their numbers.
     pub api_faults: BTreeMap<u64, ApiFault>,
-    /// What could not be read, and why.
+    /// The reads that have failed, each with its subject and its error.
     pub gaps: Vec<(&'static str, String)>,
     /// A number that no node has had, if one is known.
     pub unused_id: Option<u64>,

@@ -14,7 +14,7 @@ pub struct ClusterHealth {
     /// Whether it cannot take writes, or cannot certify.
     pub is_down: bool,
     pub headline: Text,
-    /// Which voting nodes answer, and what the nodes on each side of a broken network can do.
+    /// This text names the silent voting nodes, and says what each side of a broken network can do.
     pub detail: Text,
     /// This is `detail` without the names of command-line options. Pages show it.
     pub detail_without_options: Text,

@@ -1,4 +1,4 @@
-//! Which remedy the diagnosis chooses for committees of every size.
+//! Tests the remedy that the diagnosis chooses for committees of every size.
 
 use super::*;
 
