@@ -105,6 +105,20 @@ pub struct ClusterStatus {
     /// Whether this node was restored, and the restored cluster has had no leader yet.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub restore_is_pending: bool,
+    /// The last restore from a backup. Absent if there was none since level 10.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_restore: Option<LastRestore>,
+}
+
+/// A restore from a backup.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+pub struct LastRestore {
+    /// The time of the restore.
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
+    /// The time of the last entry in the backup. Later ones are lost.
+    #[schema(value_type = String, format = DateTime)]
+    pub returned_to: Time,
 }
 
 impl ClusterStatus {

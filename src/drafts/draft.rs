@@ -43,6 +43,8 @@ pub enum DraftChange {
     Accept(NoteId),
     Reject(NoteId),
     Support(bool),
+    /// Makes a manager the owner. The caller has checked that the owner can no longer submit the draft.
+    TakeOver,
     Editors {
         add: Vec<AgentId>,
         remove: Vec<AgentId>,
@@ -290,6 +292,10 @@ impl<'a> DraftState<'a> {
             DraftChange::Reject(id) => self.reject(operation, id)?,
             DraftChange::Support(true) => self.support(operation, agent)?,
             DraftChange::Support(false) => operation.remove(&MapKey::Supporter(agent.clone())),
+            DraftChange::TakeOver => {
+                operation.remove(&MapKey::Editor(agent.clone()));
+                operation.put(MapEntry::Owner { agent: agent.clone(), at_ms: self.created_at_ms })?;
+            }
             DraftChange::Editors { add, remove } => self.change_editors(operation, add, &remove)?,
             DraftChange::Settings { method, period_s } => {
                 change_settings(operation, method, period_s)?;
@@ -327,6 +333,7 @@ impl<'a> DraftState<'a> {
                 return require(is_owner, "only the owner can submit a draft");
             }
             DraftChange::RenewJti => require(is_owner, "only the owner can submit a draft")?,
+            DraftChange::TakeOver => require(actor.is_manager, "only managers can take over a draft")?,
             DraftChange::Editors { .. } => require(is_owner, "only the owner can choose editors")?,
             DraftChange::Accept(_) | DraftChange::Reject(_) => {
                 require(is_editor, "only editors can accept or reject a suggestion")?;

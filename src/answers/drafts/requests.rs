@@ -96,6 +96,9 @@ pub struct EditorsRequest {
     /// The agents that stop being editors.
     #[schema(value_type = Vec<schema::AgentId>)]
     pub remove: Vec<AgentId>,
+    /// Makes the caller the draft's owner first. Managers can do that once its owner can no longer write.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub take_over: bool,
 }
 
 /// Gives or withdraws the caller's support.

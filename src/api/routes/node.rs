@@ -116,6 +116,8 @@ pub(crate) async fn describe_status(backend: &dyn Backend, view: &LedgerView) ->
         backup: status.backup,
         has_drafts: backend.drafting().is_used(),
         restore_is_pending: core.incarnation != status.incarnation,
+        last_restore: (core.last_restore)
+            .map(|it| aegis_answers::node::LastRestore { at: Time(it.at), returned_to: Time(it.returned_to) }),
     })
 }
 

@@ -132,8 +132,16 @@ impl Service {
     fn verify_pass(&self, claimed: ClaimedPass<'_>, archive: &dyn Archive) -> Result<ReadPass, Problem> {
         let ClaimedPass { text, typ, statement, agent, origin, seconds_left } = claimed;
         let kid = *statement.kid();
-        let record = query::agent(archive, &agent)?.ok_or_else(|| of_no_member(typ))?;
-        let bound = record.bound_key(&kid).ok_or_else(|| of_no_member(typ))?;
+        let record = query::agent(archive, &agent)?;
+        let Some((record, bound)) = record.as_ref().and_then(|it| Some((it, it.bound_key(&kid)?))) else {
+            return Err(match query::core(archive)?.last_restore {
+                Some(it) => of_no_member(typ).with_reason(ProblemReason::key_unknown_after_restore(
+                    aegis_answers::Time(it.returned_to).timestamp(),
+                    aegis_answers::Time(it.at).timestamp(),
+                )),
+                None => of_no_member(typ),
+            });
+        };
         let digest = Digest::of(text);
         if self.verified_passes.get(&digest).is_none() {
             statement.verify(&bound.key.into()).map_err(|error| invalid(typ, error))?;

@@ -1,7 +1,7 @@
 //! Serves the pages that people open in a browser. They read the node's own routes, like GraphQL and MCP.
 
 mod host_names;
-mod progress;
+mod news;
 mod session;
 
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use aegis_api::front::{PageReader, Problem, Reply, TEXT_BODY_BYTES_MAX, problem_
 use aegis_http::body::BodyRule;
 use aegis_http::{Holder, RequestSource, body};
 use aegis_language::Language;
-use aegis_web::{Api, ApiError, BrowserRequest, CLUSTER_PAGE, HtmlPage, LogoFile};
+use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage, LogoFile, NewsSubject};
 use axum::body::Body;
 use axum::extract::Request;
 use axum::response::{IntoResponse as _, Response};
@@ -25,20 +25,20 @@ use http::request::Parts;
 use http::{HeaderName, HeaderValue, Method, StatusCode, Uri};
 use http_body_util::BodyExt as _;
 
-use crate::internal_routes::InternalRoutes;
-use progress::ProgressPages;
+use crate::internal_routes::{InternalRoutes, OperationError};
+use news::SharedNews;
 pub(crate) use session::PATHS as SESSION_PATHS;
 
 /// The handler of all pages.
 pub(crate) struct Pages {
     edge: Arc<Edge>,
     routes: InternalRoutes,
-    progress: ProgressPages,
+    news: SharedNews,
 }
 
 impl Pages {
     pub(crate) fn new(edge: Arc<Edge>, routes: InternalRoutes) -> Self {
-        Self { edge, routes, progress: ProgressPages::default() }
+        Self { edge, routes, news: SharedNews::default() }
     }
 
     /// Answers a request outside of the API's base paths.
@@ -68,15 +68,13 @@ impl Pages {
                 .insert(PageReader { agent: Some(pass.agent.clone()), read_access: pass.read_access.clone() });
         }
         if let Some(path) = api_path(&head.uri) {
-            return match self.routes.forward(&head, path).await {
+            return match self.read_for_script(&head, path).await {
                 Ok(response) => with_page_headers(response),
                 Err(error) => problem_response(&Problem::not_found(error.detail)),
             };
         }
-        let seen = head.uri.query().and_then(|query| query.strip_prefix("seen="));
-        // The parts of the cluster's page have the page's own path, for which proxies have a rule of its own.
-        if let Some(id) = path.strip_suffix("/progress").or(seen.and(Some(&*path)).filter(|it| *it == CLUSTER_PAGE)) {
-            let page = self.progress.next(&self, &head, id, seen.unwrap_or_default());
+        if let Some((subject, seen)) = NewsSubject::asked_for(&path, head.uri.query().unwrap_or_default()) {
+            let page = self.news.next(&self, &head, subject, seen);
             return match page.await {
                 Ok(page) => respond(reply_of(page)),
                 Err(error) => problem_response(&problem_of(error)),
@@ -115,6 +113,17 @@ impl Pages {
             Some(page) => respond(reply_of(page)),
             None => self.no_route(api.head).await,
         }
+    }
+
+    /// Like the page that asks, the answer comes from the node's own data if no leader confirms it.
+    async fn read_for_script(&self, head: &Parts, path: &str) -> Result<Response, OperationError> {
+        let response = self.routes.forward(head, path).await?;
+        if response.status() != StatusCode::SERVICE_UNAVAILABLE {
+            return Ok(response);
+        }
+        let separator = if path.contains('?') { '&' } else { '?' };
+        let stale = self.routes.forward(head, &format!("{path}{separator}consistency=stale")).await?;
+        Ok(if stale.status().is_success() { stale } else { response })
     }
 
     /// Receives the fields of a form.

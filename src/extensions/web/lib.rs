@@ -28,7 +28,7 @@ mod words;
 pub use api::{Api, ApiError, RecountVerdict};
 pub use look::LogoFile;
 pub use page::HtmlPage;
-pub use pages::{CLUSTER_PAGE, FormRefusal, SignedForm, progress, refused, respond};
+pub use pages::{FormRefusal, NewsSubject, SignedForm, refused, respond};
 pub use pages::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use request::BrowserRequest;
 use words::t;

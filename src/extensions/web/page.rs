@@ -69,12 +69,12 @@ impl HtmlPage {
             Script::Drafting => (&*DRAFT_STYLE, &*DRAFT_STYLE_HASH),
             _ => (&*STYLE, &*STYLE_HASH),
         };
-        let script = script.bundle(language);
+        let (name, script) = (script, script.bundle(language));
         let look = html.split_once(LOOK_STYLE).and_then(|(_, rest)| rest.split_once("</style>"));
         let look = look.map_or_else(String::new, |(style, _)| format!(" 'sha256-{}'", hash(style)));
         let html = html.replacen(STYLE_PLACE, &format!("<style>{style}</style>"), 1).replacen(
             SCRIPT_PLACE,
-            &format!("<script type=\"module\">{}</script>", script.text),
+            &format!("<script type=\"module\" data-name=\"{name:?}\">{}</script>", script.text),
             1,
         );
         let connects = connects.map_or_else(String::new, |origin| format!(" {origin}"));
@@ -101,9 +101,14 @@ impl HtmlPage {
         }
     }
 
-    /// Renders a page without its style and script, for a script that only takes parts out of it.
-    pub(crate) fn bare(language: Language, template: &impl Template) -> Self {
-        Self::file(HTML, html_of(language, template).replacen(STYLE_PLACE, "", 1))
+    /// Empties the style and the script, which an open page has already.
+    pub(crate) fn bare(self) -> Self {
+        let html = String::from_utf8_lossy(&self.body);
+        let bare = html.split_once("<style>").and_then(|(head, rest)| {
+            let (body, script) = rest.split_once("</style>")?.1.split_once("<script ")?;
+            Some(format!("{head}{body}<script {}></script>", script.split_once('>')?.0))
+        });
+        Self { body: bare.map_or_else(|| self.body.clone(), Bytes::from), ..self }
     }
 
     /// Renders a part of a page. A script of the page inserts it.

@@ -118,6 +118,11 @@ impl Names {
         }
     }
 
+    pub(crate) fn may_vote(&self, id: &aegis_ledger::AgentId) -> bool {
+        let agent = self.agent(id.as_str());
+        agent.is_some_and(|it| it.role != Role::Reader && it.status.known().is_some_and(Standing::may_vote))
+    }
+
     pub(crate) fn agent(&self, id: &str) -> Option<&NamedAgent> {
         self.0.get(id)
     }

@@ -15,6 +15,10 @@ use crate::api::{Api, ApiError, RecountVerdict};
 /// An election takes less time, so a read waits for its end.
 const ELECTION_MAX: SignedDuration = SignedDuration::from_secs(5);
 
+pub(crate) fn lacks_leader(status: &ClusterStatus) -> bool {
+    status.leaderless_since.is_some_and(|since| Timestamp::now().duration_since(since.timestamp()) > ELECTION_MAX)
+}
+
 /// Whether a page has data that no leader has confirmed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct PossiblyOld(Arc<AtomicBool>);
@@ -29,8 +33,7 @@ impl PossiblyOld {
     }
 
     pub(crate) fn over<'a>(&self, api: &'a dyn Api, status: Option<&ClusterStatus>) -> OwnDataIfNeeded<'a> {
-        let since = status.and_then(|status| status.leaderless_since);
-        if since.is_some_and(|since| Timestamp::now().duration_since(since.timestamp()) > ELECTION_MAX) {
+        if status.is_some_and(lacks_leader) {
             self.set();
         }
         OwnDataIfNeeded { api, possibly_old: self.clone() }

@@ -11,6 +11,7 @@ use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId};
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::look::PageLook;
+use crate::pages::Following;
 use crate::people::SignedInMember;
 use crate::possibly_old::PossiblyOld;
 use crate::replacement::Replacement;
@@ -26,6 +27,7 @@ pub(crate) struct Shell {
     /// `None` if the reader may not see it.
     pub(crate) status: Option<Arc<ClusterStatus>>,
     pub(crate) possibly_old: PossiblyOld,
+    pub(crate) following: Following,
     /// Whether a committee certifies decisions.
     pub(crate) has_committee: bool,
     /// The cluster's level, or the latest that this program knows if that is lower.
@@ -68,6 +70,7 @@ impl Shell {
             has_committee: status.is_some_and(|status| status.committee.is_some()),
             status: status.cloned().map(Arc::new),
             possibly_old: PossiblyOld::default(),
+            following: Following { is_fixed: request.form.is_some(), ..Following::default() },
             look: PageLook::default(),
             reader: request.reader.map(str::to_owned),
             member: None,
@@ -92,6 +95,11 @@ impl Shell {
         // Members find the cluster in the footer.
         .filter(|(.., place)| *place != MenuPlace::Cluster || self.member.is_none())
         .map(|(address, name, place)| (address, name, place == self.place))
+    }
+
+    /// The address of a page with the query of this one.
+    pub(crate) fn own_address(&self, path: &str) -> String {
+        if self.query.is_empty() { path.to_owned() } else { format!("{path}?{}", self.query) }
     }
 
     /// The reader's space, unless that is `default`.

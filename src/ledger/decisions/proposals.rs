@@ -22,7 +22,7 @@ use crate::refusals::{Reason, Receipt, Refusal};
 use crate::rules::{Policy, RuleInput, SECRET_BALLOTS_MIN, VOTING_PERIOD_MAX_S};
 use crate::tables::{
     AfterRestore, AgentSummary, ArchiveError, AuthorSignature, Change, CommandError, CommandResult, Elector,
-    ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord, Safeguards, Table, Transaction, key,
+    ElectorateRecord, FrozenTerms, IgnoredDelegations, ProposalRecord, Table, Transaction, key,
 };
 use crate::types::{
     AgentId, AuthorizedGroup, Category, EventKind, LedgerTime, Level, Method, Name, Outcome, PowerSource, Ppb,
@@ -471,30 +471,10 @@ impl Ledger {
             self.check_somebody_may_vote(&electorate, &policy, terms.power)?;
         }
         let joint_key = if settings.is_secret() { Some(self.ready_key()?) } else { None };
-        let mut frozen = FrozenTerms {
-            opened_at: now,
-            deadline,
-            method: terms.method,
-            threshold: terms.threshold,
-            power: terms.power,
-            max_rounds: terms.max_rounds,
-            critical: category == Category::Critical,
-            options: document.options.clone(),
-            budget: document.budget,
-            electorate_size,
-            power_total: 0,
-            electorate_root: Digest::ZERO,
-            voting_digest: Digest::ZERO,
-            quorum_required: 0,
-            policy,
-            tally_version: 0,
-            joint_key,
-            counting: settings.counting,
-            meeting,
-            safeguards: None,
-        };
-        frozen.tally_version = frozen.tally_version_at(level);
-        frozen.safeguards = Safeguards::of(document, &frozen, level.safeguard_edition());
+        let terms = FrozenTerms::without_electorate(document, settings, &terms, policy, now, deadline);
+        let critical = category == Category::Critical;
+        let mut frozen = FrozenTerms { critical, electorate_size, joint_key, meeting, ..terms };
+        frozen.add_safeguards(document, level);
         if let Some(rights) = frozen.safeguards.as_mut().and_then(|it| it.rights.as_mut()) {
             rights.ignores_delegations = electorate.electors.iter().any(|it| it.ignored_delegate.is_some());
         }

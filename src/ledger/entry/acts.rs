@@ -26,7 +26,7 @@ pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
 pub use crate::meetings::statements::{
     AcceptProxy, Attend, CallLast, CancelVote, DraftMinutes, EndMeeting, GiveNotice, GiveProxy, OpenVote, PlanMeeting,
-    RecordLot, SignMinutes,
+    RecordLot, ReviseMinutes, SignMinutes,
 };
 pub use crate::people::agents::ReportStake;
 pub use crate::people::conduct::ResetReputations;
@@ -218,6 +218,8 @@ acts! {
     // Panels.
     InstallPanel,
     GiveTruth,
+
+    ReviseMinutes,
 }
 
 impl Act {

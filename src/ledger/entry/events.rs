@@ -11,6 +11,7 @@ pub const EVENTS_KEPT: u64 = 100_000;
 
 impl Ledger {
     pub(crate) fn announce_restore(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
+        self.core.record_restore(tx.time, crate::query::core(tx.before)?.time);
         let mut last = Ok(None);
         tx.before.scan(EventRecord::TABLE, &[], None, ScanOrder::Descending, &mut |_, value| {
             last = EventRecord::decode(value).map(|record| record.into_events().pop());

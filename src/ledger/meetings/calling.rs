@@ -47,7 +47,8 @@ impl AppliedEntry {
             | MeetingEvent::Repeated(_)
             | MeetingEvent::Removed { .. }
             | MeetingEvent::Cancelled(_)
-            | MeetingEvent::Drafted(_) => None,
+            | MeetingEvent::Drafted(_)
+            | MeetingEvent::Abandoned {} => None,
         };
         let read = |id: &AgentId| tx.read::<Attendee>((&record.meeting, id));
         let own = entry.by.as_ref().map(read).transpose()?.flatten();
@@ -216,8 +217,16 @@ impl Operation for EndMeeting {
         declare::<Self>("end_meeting", "POST /meetings/{id}/end", AuthorizedGroup::Chair, AfterRestore::Reported);
 
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
-        let (record, _) = ledger.presided_meeting(tx, caller.by, self.meeting)?;
+        let (record, member) = ledger.own_meeting(tx, caller.by, self.meeting)?;
+        let plan = &record.meeting.plan;
+        let is_abandoned = ledger.core.level.protects_meetings()
+            && !plan.deputy.iter().chain([&plan.chair]).any(|id| ledger.is_voter(id))
+            && ledger.agents.get(member).is_some_and(|agent| agent.role == Role::Owner);
+        if !is_abandoned {
+            record.meeting.check_presides(member).map_err(|fault| fault.refuse(caller.by))?;
+        }
         ledger.business(tx, &record).check_last_vote_has_result()?;
-        ledger.record_event(tx, caller, record, MeetingEvent::EndMeeting(self))
+        let event = if is_abandoned { MeetingEvent::Abandoned {} } else { MeetingEvent::EndMeeting(self) };
+        ledger.record_event(tx, caller, record, event)
     }
 }

@@ -38,6 +38,8 @@ pub enum MeetingEvent {
     Cancelled(RoundOf),
     /// The entry's author has written the minutes. The act is not kept, for the same reason.
     Drafted(DraftedMinutes),
+    /// An owner has ended a meeting that has lost its chair and its deputy.
+    Abandoned {},
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,7 +90,12 @@ impl MeetingEvent {
     /// Returns true if the event is an act whose signature the log keeps.
     pub const fn is_act(&self) -> bool {
         match self {
-            Self::AllVoted(_) | Self::Repeated(_) | Self::Removed {} | Self::Cancelled(_) | Self::Drafted(_) => false,
+            Self::AllVoted(_)
+            | Self::Repeated(_)
+            | Self::Removed {}
+            | Self::Cancelled(_)
+            | Self::Drafted(_)
+            | Self::Abandoned {} => false,
             Self::PlanMeeting(_)
             | Self::GiveNotice(_)
             | Self::Attend(_)

@@ -4,7 +4,7 @@ use aegis_crypto::{Digest, Hasher};
 
 use super::calling::AppliedEntry;
 use super::log::{DraftedMinutes, MeetingEvent, SealedText, VoteClosing};
-use super::statements::{DraftMinutes, RecordLot, SignMinutes, declare};
+use super::statements::{DraftMinutes, RecordLot, ReviseMinutes, SignMinutes, declare};
 use super::tables::{MeetingRecord, MinutesText, minutes_text};
 use crate::authority::{Caller, Operation, OperationSpec};
 use crate::count::TieRule;
@@ -14,7 +14,7 @@ use crate::tables::{
     AfterRestore, AgentRecord, ArchiveError, ClosingRecord, CommandError, CommandResult, ProposalRecord, Transaction,
 };
 use crate::types::salted::salted;
-use crate::types::{AgentId, AuthorizedGroup, OptionId, Outcome};
+use crate::types::{AgentId, AuthorizedGroup, Level, OptionId, Outcome};
 
 pub const NAME_SUBJECT: &str = "name";
 pub const NOTES_SUBJECT: &str = "notes";
@@ -129,6 +129,46 @@ impl Operation for DraftMinutes {
     fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
         let (record, writer) = ledger.own_meeting(tx, caller.by, self.meeting)?;
         record.meeting.check_drafts(writer, tx.time).map_err(|fault| fault.refuse(caller.by))?;
+        if let Some(draft) = record.meeting.minutes.as_ref().filter(|_| ledger.core.level.protects_meetings()) {
+            let drafted = tx.meeting_log(&record.meeting, draft.entries)?.pop();
+            if !draft.signers.is_empty() || drafted.and_then(|entry| entry.by).as_ref() != Some(writer) {
+                return Err(MeetingFault::OtherDraft.refuse(caller.by).into());
+            }
+        }
+        self.store(ledger, tx, caller, record, writer)
+    }
+}
+
+impl Operation for ReviseMinutes {
+    const DECLARED: OperationSpec = OperationSpec::new::<Self>(
+        Level::Ten,
+        "revise_minutes",
+        "POST /meetings/{id}/revisions",
+        AuthorizedGroup::Officer,
+        AfterRestore::Harmless,
+    );
+
+    fn carry_out(self, ledger: &mut Ledger, tx: &mut Transaction<'_>, caller: Caller<'_>) -> CommandResult {
+        let Self { meeting, salt, replaces, signed, notes } = self;
+        let (record, writer) = ledger.own_meeting(tx, caller.by, meeting)?;
+        record.meeting.check_drafts(writer, tx.time).map_err(|fault| fault.refuse(caller.by))?;
+        let draft = record.meeting.minutes.as_ref();
+        if draft.map(|it| it.digest) != replaces || draft.is_some_and(|it| !it.signers.is_empty()) != signed {
+            return Err(MeetingFault::OtherDraft.refuse(caller.by).into());
+        }
+        DraftMinutes { meeting, salt, notes }.store(ledger, tx, caller, record, writer)
+    }
+}
+
+impl DraftMinutes {
+    fn store(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+        record: MeetingRecord,
+        writer: &AgentId,
+    ) -> CommandResult {
         ledger.business(tx, &record).check_last_vote_has_result()?;
         let bytes = self.notes.as_ref().map_or(0, String::len);
         let mut texts = ledger.drafted_texts(tx, &record)?;

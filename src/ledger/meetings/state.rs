@@ -208,10 +208,9 @@ impl Meeting {
             }
             MeetingEvent::EndMeeting(act) if act.meeting == id => {
                 self.check_presides(by)?;
-                require(!self.is_over(at), MeetingFault::Over)?;
-                self.ended_at = Some(at);
-                Ok(())
+                self.end(at)
             }
+            MeetingEvent::Abandoned {} => self.end(at),
             MeetingEvent::Drafted(_) => self.check_drafts(by, at),
             MeetingEvent::SignMinutes(act) if act.meeting == id => {
                 require(self.is_officer(by), MeetingFault::KeepMinutes)?;
@@ -234,6 +233,12 @@ impl Meeting {
             | MeetingEvent::AllVoted(_)
             | MeetingEvent::Repeated(_) => Err(MeetingFault::Misplaced),
         }
+    }
+
+    fn end(&mut self, at: LedgerTime) -> Checked {
+        require(!self.is_over(at), MeetingFault::Over)?;
+        self.ended_at = Some(at);
+        Ok(())
     }
 
     fn give_notice(&mut self, act: &GiveNotice, by: &AgentId, at: LedgerTime) -> Checked {

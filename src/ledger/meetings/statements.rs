@@ -147,6 +147,8 @@ input! {
 
 input! {
     /// End a meeting or call it off, as its chair
+    ///
+    /// If neither the chair nor the deputy can vote any more, an owner of the space can end it.
     EndMeeting {
         /// The meeting's id.
         meeting: Digest,
@@ -156,12 +158,31 @@ input! {
 input! {
     /// Write the minutes of a meeting that is over
     ///
-    /// They have the notice, the attendance, the proxies, all votes and your notes. A new draft replaces an unsigned one.
+    /// They have the notice, the attendance, the proxies, all votes and your notes. They replace only a draft of your own
+    /// that nobody has signed.
     DraftMinutes {
         /// The meeting's id.
         meeting: Digest,
         /// 64 random hexadecimal digits, which keep erased names and notes from being guessed.
         salt: Digest,
+        /// Your notes.
+        notes: Option<String>,
+    }
+}
+
+input! {
+    /// Replace the draft of a meeting's minutes
+    ///
+    /// It is refused if somebody has saved or signed the minutes since you read them.
+    ReviseMinutes {
+        /// The meeting's id.
+        meeting: Digest,
+        /// 64 random hexadecimal digits, which keep erased names and notes from being guessed.
+        salt: Digest,
+        /// The digest of the draft that you have read. Leave it out if there was none.
+        replaces: Option<Digest>,
+        /// That draft has a signature, which the new one will lack.
+        signed: bool,
         /// Your notes.
         notes: Option<String>,
     }

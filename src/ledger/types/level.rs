@@ -308,8 +308,10 @@ levels! {
         pub has_versions;
         /// The cluster has the policies for services, and the genesis document can choose them and name deciders. Changes of the cluster are refused until these can vote.
         pub(crate) has_rules_for_services;
-        /// A restore has the event `cluster_restored`.
+        /// A restore has the event `cluster_restored`, and its time is recorded.
         pub(crate) announces_restores;
+        /// A draft of minutes names the one that it replaces, and an owner can end a meeting that has lost its chair.
+        pub protects_meetings;
     }
 }
 

@@ -79,7 +79,7 @@ impl Scene {
                 self.world.end_last_call(self.proposal);
                 self.act_as(CHAIR, "record_lot");
             }
-            "draft_minutes" | "sign_minutes" => {
+            "draft_minutes" | "revise_minutes" | "sign_minutes" => {
                 self.act_as(CHAIR, "end_meeting");
                 if kind == "sign_minutes" {
                     self.act_as(CHAIR, "draft_minutes");
@@ -105,6 +105,9 @@ impl Scene {
             "record_lot" => act(acts::RecordLot { meeting, proposal, winners: vec!["oak".to_owned()] }),
             "end_meeting" => act(acts::EndMeeting { meeting }),
             "draft_minutes" => act(acts::DraftMinutes { meeting, salt: Digest::ZERO, notes: text() }),
+            "revise_minutes" => {
+                act(acts::ReviseMinutes { meeting, salt: Digest::ZERO, replaces: None, signed: false, notes: text() })
+            }
             "sign_minutes" => {
                 let record = query::meeting(&self.world.tables, meeting).unwrap();
                 let digest = record.and_then(|it| it.meeting.minutes).map_or(Digest::ZERO, |it| it.digest);

@@ -48,7 +48,6 @@ assert.deepEqual(await deployed, { output: 'a b <b>', code: 0 });
 await ann.page.getByText('Deploy robot reports: The command ended with exit code 0.').waitFor();
 await ann.page.locator('#approvers').getByText('李小本 approved').waitFor();
 assert(await ann.page.getByText('Refuse', { exact: true }).isHidden());
-await ann.page.getByRole('link', { name: 'See the proof' }).click();
 await ann.page.getByText('Your vote was counted').waitFor();
 await examine(ann.page, 'approved');
 

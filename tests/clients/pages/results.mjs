@@ -63,7 +63,7 @@ await page.addInitScript(() => document.addEventListener('readystatechange', () 
   }
 }));
 await Promise.all([cem.run('vote', roof, 'for'), eve.run('vote', roof, 'against')]);
-await page.getByRole('link', { name: 'See the result' }).click();
+await page.locator('#outcome').waitFor();
 await page.getByText('Your vote was counted').waitFor();
 assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it; more than half is needed\.$/);
 assert.match(await textOf('#finality'), /^This result is not final until /);
@@ -92,7 +92,7 @@ await heading('Your vote is recorded').waitFor();
 // The page renews its read pass, and goes on following the vote.
 await page.context().clearCookies();
 await ben.run('vote', swapped, 'fish');
-await page.getByRole('link', { name: 'See the result' }).click();
+await page.locator('#outcome').waitFor();
 await page.getByText('Your vote was counted').waitFor();
 assert.equal(await textOf('#outcome'), 'Rice (fish) wins');
 
@@ -103,7 +103,7 @@ await page.goto(`${site}/${hidden}`);
 assert.equal(await textOf('#voters'), 'Not voted yet جميل حداد');
 assert.equal(await page.getByText('A new chair').filter({ visible: true }).count(), 1);
 await cem.run('vote', hidden, 'against');
-await page.getByRole('link', { name: 'See the result' }).click();
+await page.locator('#outcome').waitFor();
 await page.getByText('Too soon').waitFor();
 
 const summer = new Date(Date.now() + 100 * 86_400_000);

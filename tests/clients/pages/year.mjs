@@ -60,11 +60,7 @@ async function voteFromHome(page, title, answer, reason) {
 
 /** Waits on the page of a vote until the browser has verified its result. */
 async function seesProof(page) {
-  const [link, counted] = [page.getByRole('link', { name: 'See the result' }), page.getByText('Your vote was counted')];
-  await link.or(counted).filter({ visible: true }).waitFor();
-  // The committee may already have certified the result when the page is opened.
-  if (await link.isVisible()) await link.click();
-  await counted.waitFor();
+  await page.getByText('Your vote was counted').waitFor();
   await page.getByRole('heading', { name: 'This result is proven' }).waitFor();
 }
 

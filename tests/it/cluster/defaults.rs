@@ -45,7 +45,7 @@ const CLOSED_PAGES: [&str; 19] = [
     "/outcomes",
     "/prop_1",
     "/prop_1/count.csv",
-    "/prop_1/progress",
+    "/prop_1?seen=",
     "/prop_1/questions",
     "/prop_1/votes",
     "/read/proposals",

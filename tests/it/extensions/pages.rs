@@ -218,7 +218,7 @@ async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
     site.cluster.kill(1);
     year.go_on();
     year.reaches("the summer break");
-    site.restore().await;
+    site.restore(&site.back_up()).await;
     year.go_on();
     year.reaches("the year is over");
     site.cluster.kill(1);
@@ -230,6 +230,34 @@ async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
     for id in site.cluster.ids() {
         assert!(!read(&site.cluster.log(id)).contains("eyJ"), "node {id}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_open_page_stays_true_through_an_outage_and_a_restore() {
+    let mut site = Site::start().await;
+    let mut pages = Steps::start(&mut site.journey("outage.mjs"));
+
+    pages.reaches("everything exists");
+    let backup = site.back_up();
+    pages.go_on();
+    pages.reaches("all pages are open");
+    site.cluster.kill(1);
+    site.cluster.kill(2);
+    pages.go_on();
+    pages.reaches("all pages are marked");
+    site.start_node(1);
+    site.start_node(2);
+    pages.go_on();
+    pages.reaches("the marks are gone");
+    site.restore(&backup).await;
+    pages.go_on();
+    pages.ends();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_form_keeps_its_entries_and_signs_what_it_shows() {
+    let site = Site::start().await;
+    completes(&mut site.journey("forms.mjs"), &[]);
 }
 
 /// The journey installs a policy, which is possible only before the cluster's first proposal.

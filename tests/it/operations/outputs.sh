@@ -566,6 +566,7 @@ become 1
 changes meeting record-lot "$MEETING" "$ELECTION" ann
 changes meeting end "$MEETING"
 changes meeting draft-minutes "$MEETING" "$(printf '%064d' 1)"
+changes meeting revise-minutes "$MEETING" "$(printf '%064d' 2)" --replaces "$(api "meetings/$MEETING" | jq -er .minutes.digest)"
 changes meeting sign-minutes "$MEETING" "$(api "meetings/$MEETING" | jq -er .minutes.digest)"
 
 # The committee

@@ -99,6 +99,21 @@ pub(super) async fn check_editors(call: &Call, caller: &DraftCaller, editors: &[
     })
 }
 
+/// Fails if the owner of a draft is somebody else who can still submit it.
+pub(super) async fn check_is_orphaned(call: &Call, caller: &DraftCaller, id: &DraftId) -> Result<(), Problem> {
+    let (key, reader) = (ObjectKey::Draft(id.clone()), caller.clone());
+    let owner = read_objects(call, move |objects| Ok(visible_draft(objects.get(&key)?, &reader)?.owner().clone()));
+    let owner = owner.await?;
+    let is_gone = |archive: &dyn Archive| {
+        Ok::<_, Problem>(member_record(archive, &owner)?.is_none_or(|it| it.role == aegis_ledger::Role::Reader))
+    };
+    if owner == caller.actor.agent || is_gone(&*call.service().view_with(is_gone).await?.archive)? {
+        Ok(())
+    } else {
+        Err(DraftRefusal::Forbidden("a draft can be taken over only if its owner was removed or is a reader").into())
+    }
+}
+
 /// Returns the draft that the path names. Asks the other nodes for it if this node lacks it or the version.
 pub(super) async fn find_draft(call: &Call, version: Option<Version>) -> Result<DraftId, Problem> {
     let id: DraftId = call.param().parse().map_err(|_| UNKNOWN_DRAFT)?;

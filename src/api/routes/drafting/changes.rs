@@ -92,11 +92,15 @@ pub(crate) async fn settings(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn editors(call: &Call) -> HandlerResult {
     call.query()?.finish()?;
-    let EditorsRequest { add, remove } = call.json()?;
+    let EditorsRequest { add, remove, take_over } = call.json()?;
     let caller = writing_caller(call).await?;
     caller.check_may_write()?;
     check_editors(call, &caller, &add).await?;
     let id = find_draft(call, None).await?;
+    if take_over {
+        super::access::check_is_orphaned(call, &caller, &id).await?;
+        save(drafting(call), id.clone(), caller.clone(), |_| DraftChange::TakeOver).await?;
+    }
     let change = |_: &Crdt| DraftChange::Editors { add, remove };
     Ok(save(drafting(call), id, caller, change).await?.reply())
 }

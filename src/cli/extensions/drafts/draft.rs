@@ -251,8 +251,11 @@ async fn editors(
     args: &EditorsArgs,
 ) -> Result<(), Failure> {
     if !args.add.is_empty() || !args.remove.is_empty() {
-        let change =
-            EditorsRequest { add: member.others(&args.add).await?, remove: member.others(&args.remove).await? };
+        let change = EditorsRequest {
+            add: member.others(&args.add).await?,
+            remove: member.others(&args.remove).await?,
+            take_over: false,
+        };
         drafts.change_editors(&args.id, &change).await?;
     }
     let draft = drafts.read(&args.id).await?;

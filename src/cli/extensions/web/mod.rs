@@ -49,8 +49,8 @@ const COOKIE_NAME: &str = "aegis-ui";
 /// The path of the link that works once.
 const START: &str = "/start/";
 /// The longest wait for a change of the turnout, and the interval at which the nodes are asked.
-const PROGRESS_WAIT: Duration = Duration::from_secs(25);
-const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+const NEWS_WAIT: Duration = Duration::from_secs(25);
+const NEWS_INTERVAL: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Args)]
 pub(crate) struct UiArgs {
@@ -176,14 +176,14 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
             Ok(next) => Redirect::to(&next).into_response(),
             Err(failure) => {
                 let form = SignedForm::with_refusal(&form, &refusal_of(&failure));
-                server.show(language, path, "", Some(&form)).await
+                server.show(language, path, head.uri.query().unwrap_or_default(), Some(&form)).await
             }
         };
     }
     let done = match path {
         "/vote" => server.vote(&form).await,
         "/act" => server.act(&form).await,
-        _ => return server.show(language, path, "", Some(&form)).await,
+        _ => return server.show(language, path, head.uri.query().unwrap_or_default(), Some(&form)).await,
     };
     match done {
         Ok(next) => Redirect::to(&next).into_response(),
@@ -236,15 +236,14 @@ impl UiServer {
         if let Some(logo) = LogoFile::at(&self.nodes, path.trim_start_matches('/')).await {
             return logo.map_or_else(failed, |logo| (logo.headers(), logo.bytes).into_response());
         }
-        let Some((id, "progress")) = path.trim_start_matches('/').split_once('/') else {
+        let Some((subject, seen)) = aegis_web::NewsSubject::asked_for(path.trim_start_matches('/'), query) else {
             return self.show(language, path, query, None).await;
         };
-        let seen = query.strip_prefix("seen=").unwrap_or_default();
-        let deadline = tokio::time::Instant::now() + PROGRESS_WAIT;
-        let mut interval = tokio::time::interval(PROGRESS_INTERVAL);
+        let deadline = tokio::time::Instant::now() + NEWS_WAIT;
+        let mut interval = tokio::time::interval(NEWS_INTERVAL);
         loop {
             interval.tick().await;
-            match aegis_web::progress(&self.nodes, id, language).await {
+            match subject.news(&self.nodes, language, 1).await {
                 Ok((version, _)) if version == seen && tokio::time::Instant::now() < deadline => {}
                 Ok((_, page)) => return respond(page),
                 Err(error) => return failed(error),

@@ -77,6 +77,7 @@ const COMMANDS: &[(&str, &str)] = &[
     ("record_lot", "meeting record-lot"),
     ("end_meeting", "meeting end"),
     ("draft_minutes", "meeting draft-minutes"),
+    ("revise_minutes", "meeting revise-minutes"),
     ("sign_minutes", "meeting sign-minutes"),
 ];
 /// Boolean arguments that are true unless a flag is given: the argument, the flag, and the flag's help.

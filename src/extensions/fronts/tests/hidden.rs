@@ -106,7 +106,7 @@ const PAGES: [&str; 11] = [
     "/prop_1",
     "/prop_1/votes",
     "/prop_1/not-voted",
-    "/prop_1/progress",
+    "/prop_1?seen=",
     "/prop_1/count.csv",
     "/decisions",
     "/minutes?from=2020-01-01&to=2099-01-01",

@@ -57,7 +57,7 @@ async fn the_policy_allows_the_script_in_each_language() {
 async fn only_readers_of_one_language_share_the_turnout() {
     let world = ApiWorld::with_agents(3).await;
     let proposal = world.propose().await;
-    let path = format!("/{proposal}/progress?seen=");
+    let path = format!("/{proposal}?seen=");
     let before = get_in(&world, "en", &path).await;
     let (_, rest) = text(&before).split_once("data-version=\"").unwrap();
     let path = format!("{path}{}", rest.split('"').next().unwrap());

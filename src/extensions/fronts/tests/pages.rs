@@ -141,7 +141,7 @@ async fn open_pages_share_the_rendering_of_the_turnout() {
     let world = ApiWorld::with_agents(3).await;
     let proposal = world.propose().await;
     let turnout = async |seen: &str| {
-        let path = format!("/{proposal}/progress?seen={seen}");
+        let path = format!("/{proposal}?seen={seen}");
         page(&world, &path, "").await.1
     };
     let before = turnout("").await;

@@ -101,7 +101,9 @@ pub(crate) async fn devices(
         DeviceCommand::Add => {
             let proof = body.proof.ok_or_else(|| not_signed(Text::untranslated("the new key is missing")))?;
             let signer = statement.jwk.public_key().kid();
-            registrar.queue_key(&member, signer, proof, WAIT).await?;
+            // A recovery code is typed into a browser that has no key, and gives it one of its own.
+            let is_code = registrar.queue.key_notes().read(&signer)?.is_some_and(|note| note.is_code);
+            registrar.queue_key(&member, signer, proof, if is_code { Duration::ZERO } else { WAIT }).await?;
         }
     }
     let devices = registrar.waiting_keys(&member)?;

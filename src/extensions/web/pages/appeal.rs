@@ -10,7 +10,6 @@ use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use serde::Deserialize;
 
-use super::live::{Live, PageStage, SELDOM};
 use super::signed::parse;
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
@@ -247,7 +246,6 @@ struct AppealPage {
     /// The form that was refused, URL-encoded.
     form: String,
     refusal: Option<Text>,
-    live: Live,
 }
 
 impl AppealPage {
@@ -286,14 +284,7 @@ pub(super) async fn page(
     } else {
         Script::Reading
     };
-    let (appellants, is_pending) = appeal.as_ref().map_or((0, false), |it| (it.total, it.is_pending()));
-    let is_open = rights.reviewers.is_some();
     let page = AppealPage {
-        live: Live {
-            pause: is_open.then_some(SELDOM),
-            feed: None,
-            stage: Some(PageStage::new(format!("{appellants} {is_pending} {is_open}"))),
-        },
         id: *proposal.proposal_id,
         title: proposal.core.title,
         form: request.form.unwrap_or_default().to_owned(),

@@ -17,7 +17,6 @@ use jiff::Timestamp;
 use super::action::ActionView;
 use super::advice::AdviceView;
 use super::answer::last_vote;
-use super::live::{Live, OFTEN, PageStage};
 use super::outcome::StateMark;
 use super::proof::Proof;
 use super::signed::{SignedMembers, SignedTexts, parse};
@@ -60,7 +59,6 @@ struct ApprovalPage {
     /// The voting digest, which identifies the document and the terms.
     digest: String,
     proof: Option<Proof>,
-    live: Live,
 }
 
 struct OwnAnswer {
@@ -120,7 +118,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
     let ids = ids.chain(reporter.as_deref()).chain([approval.requester.as_str()]);
     let names = Names::read(api, ids).await?;
     let action = ActionView::read(api, &approval, &proposal).await?;
-    let is_running = approval.status == ApprovalStatus::Used && action.command.is_some() && report.is_none();
     let is_usable = matches!(approval.status.known(), Some(ApprovalStatus::Pending | ApprovalStatus::Approved));
     let is_signed = match Principal::named(&approval.requester) {
         Ok(Principal::Agent(_)) if takes_answers => {
@@ -158,15 +155,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         can_refuse,
         signed,
         digest,
-        live: Live {
-            pause: (is_usable || is_running || proof.as_ref().is_some_and(Proof::is_awaited)).then_some(OFTEN),
-            feed: None,
-            stage: Some(PageStage {
-                name: proposal.state.outcome.is_some().to_string(),
-                news: t!("approval-request-takes-no"),
-                link: t!("approval-see-proof"),
-            }),
-        },
         proof,
         approval,
         shell,

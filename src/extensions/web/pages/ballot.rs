@@ -1,9 +1,12 @@
 //! The form with which a voter answers.
 
+use std::collections::BTreeMap;
+
 use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_answers::votes::VoteEntry;
 use aegis_explain::OptionLabels;
 use aegis_language::{Language, Text, ToText, t};
-use aegis_ledger::{Method, Terms};
+use aegis_ledger::{Method, Rank, Terms};
 
 use crate::numbers::figure;
 use crate::shell::Shell;
@@ -34,10 +37,64 @@ pub(super) struct BallotOption {
     pub(super) cost: Option<u64>,
 }
 
+/// The reader's last ballot, with which the form begins.
+#[derive(Debug, Default)]
+pub(super) struct EarlierAnswer {
+    /// The vote's id. Empty if the reader has not voted.
+    pub(super) vote: String,
+    pub(super) reason: String,
+    chosen: Vec<String>,
+    ranking: Vec<Vec<String>>,
+    credits: BTreeMap<String, u32>,
+    confidence_percent: Option<u64>,
+}
+
+impl From<&VoteEntry> for EarlierAnswer {
+    fn from(vote: &VoteEntry) -> Self {
+        let ranks = vote.ranking.iter().flatten().map(|rank| match rank {
+            Rank::One(id) => vec![id.clone()],
+            Rank::Equal(ids) => ids.clone(),
+        });
+        Self {
+            vote: vote.vote_id.to_string(),
+            reason: vote.justification.clone().unwrap_or_default(),
+            chosen: vote.approvals.iter().flatten().chain(&vote.vote).cloned().collect(),
+            ranking: ranks.collect(),
+            credits: vote.allocation.clone().unwrap_or_default(),
+            confidence_percent: Some(vote.confidence.0.0 / 10_000_000),
+        }
+    }
+}
+
+impl EarlierAnswer {
+    pub(super) fn has(&self, option: &str) -> bool {
+        self.chosen.iter().any(|id| id == option)
+    }
+
+    pub(super) fn ranking_json(&self) -> String {
+        serde_json::json!(self.ranking).to_string()
+    }
+
+    /// Empty if the option is not ranked.
+    pub(super) fn place_of(&self, option: &str) -> String {
+        let index = self.ranking.iter().position(|ids| ids.iter().any(|id| id == option));
+        index.map(|index| (index + 1).to_string()).unwrap_or_default()
+    }
+
+    pub(super) fn credits_for(&self, option: &str) -> u32 {
+        self.credits.get(option).copied().unwrap_or(0)
+    }
+
+    pub(super) fn confidence(&self) -> u64 {
+        self.confidence_percent.unwrap_or(75)
+    }
+}
+
 /// Everything that the template of the form needs.
 #[derive(Debug)]
 pub(super) struct BallotView {
     pub(super) kind: BallotKind,
+    pub(super) earlier: EarlierAnswer,
     pub(super) question: Text,
     pub(super) hint: Text,
     /// How many options the voter can choose at most.
@@ -65,7 +122,7 @@ pub(super) struct BallotView {
 
 impl BallotView {
     /// Builds the form for a method. `credits` is the number of credits that the voter has.
-    pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, shell: &Shell) -> Self {
+    pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, earlier: EarlierAnswer, shell: &Shell) -> Self {
         let is_own = shell.signs;
         let none_in = |language| t!("ballot-none-label").in_language(language);
         let is_foreign_none =
@@ -134,6 +191,7 @@ impl BallotView {
         };
         Self {
             kind,
+            earlier,
             question,
             hint,
             limit,

@@ -4,8 +4,6 @@ mod activity;
 mod nodes;
 mod seats;
 
-use std::time::Duration;
-
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::{committee, node, results};
 use aegis_explain::{ClusterHealth, Examination, Finding, sentence};
@@ -17,17 +15,15 @@ use jiff::Timestamp;
 use self::activity::ActivityChart;
 use self::nodes::NodeRow;
 use self::seats::SeatRow;
-use super::live::{Live, OFTEN, PartsFeed};
+use super::live::NewsSubject;
 use super::way::Certainty;
-use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
+use crate::api::{Api, ApiError, read_if_visible, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
-use crate::possibly_old::PossiblyOld;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
-pub const CLUSTER_PAGE: &str = "cluster";
-const PAUSE: Duration = Duration::from_millis(500);
+pub(super) const CLUSTER_PAGE: &str = "cluster";
 const DECISIONS_SHOWN: usize = 5;
 
 #[derive(Template)]
@@ -51,7 +47,6 @@ struct Picture {
     decisions: Vec<(results::Decision, Certainty)>,
     charts: Vec<ActivityChart>,
     status: ClusterStatus,
-    live: Live,
 }
 
 impl HtmlSafe for Picture {}
@@ -94,7 +89,6 @@ impl Picture {
         });
         let now = Timestamp::now();
         let diagnosis = Examination::new(status.clone(), readings.clone(), committee.clone(), now).diagnose();
-        let feed = PartsFeed { address: format!("/{CLUSTER_PAGE}"), version: now.as_millisecond().to_string() };
         Ok(Self {
             findings: diagnosis.causes().map(Into::into).collect(),
             health: diagnosis.health,
@@ -109,24 +103,21 @@ impl Picture {
             decisions: decisions.collect(),
             charts: activity.iter().flat_map(|it| ActivityChart::both(it, status.committee.is_some())).collect(),
             status: status.clone(),
-            live: Live { pause: Some(PAUSE), feed: Some(feed), stage: None },
         })
     }
 }
 
-pub(super) async fn page(api: &dyn Api, shell: Shell, status: &ClusterStatus) -> Result<HtmlPage, ApiError> {
-    let mut picture = Picture::read(api, status).await?;
-    // `aegis ui` has one reader, and shares nothing.
-    if shell.signs {
-        picture.live = Live::every(OFTEN);
-    }
-    // The picture says whether there is a leader. The notice of other pages would stay after the leader's return.
-    let page = ClusterPage { shell: Shell { possibly_old: PossiblyOld::default(), ..shell }, picture };
+pub(super) async fn page(api: &dyn Api, mut shell: Shell, status: &ClusterStatus) -> Result<HtmlPage, ApiError> {
+    shell.follow(NewsSubject::Cluster, String::new());
+    let page = ClusterPage { picture: Picture::read(api, status).await?, shell };
     Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Reading, None))
 }
 
-/// Renders the parts that change, and returns them with their version.
-pub(super) async fn parts(api: &dyn Api, language: Language) -> Result<(String, HtmlPage), ApiError> {
-    let picture = Picture::read(api, &read(api, node::STATUS.target()).await?).await?;
-    Ok((picture.now.0.as_millisecond().to_string(), HtmlPage::part(language, &picture)))
+/// Renders the parts that change. They have the time, so each rendering is news.
+pub(super) async fn parts(
+    api: &dyn Api,
+    status: Option<&ClusterStatus>,
+    language: Language,
+) -> Result<HtmlPage, ApiError> {
+    Ok(HtmlPage::part(language, &Picture::read(api, status.ok_or_else(ApiError::hidden)?).await?))
 }

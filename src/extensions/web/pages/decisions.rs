@@ -5,7 +5,6 @@ use aegis_language::{Text, t};
 use aegis_ledger::DEFAULT_SPACE;
 use askama::Template;
 
-use super::live::{Live, SELDOM};
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read};
 use crate::page::HtmlPage;
@@ -33,7 +32,6 @@ struct DecisionsPage {
     /// The text in the search box.
     query: &'static str,
     next: Option<String>,
-    live: Live,
 }
 
 /// The name of the space whose proposals a list shows: the one in the address, or else the reader's own. `None` stands for
@@ -75,7 +73,6 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
         outcomes: link("/outcomes", &[("space", space.as_deref())]),
         meetings: link("/meetings", &[("space", shell.visited_space())]),
         proposals: ProposalRow::read_all(api, &shell, found.proposals).await?,
-        live: Live::every(SELDOM),
         query: "",
         next,
         shell,

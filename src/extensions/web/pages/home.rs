@@ -14,7 +14,6 @@ use jiff::{SignedDuration, Timestamp};
 use super::answer::own_answer;
 use super::appeal::WaitingAppeals;
 use super::drafts::RecentDrafts;
-use super::live::{Live, SELDOM};
 use super::meetings::MeetingRow;
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
@@ -53,7 +52,6 @@ struct HomePage {
     appeals: WaitingAppeals,
     drafts: RecentDrafts,
     decided: Vec<ProposalRow>,
-    live: Live,
 }
 
 /// An open vote or a pending approval.
@@ -144,7 +142,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     let names = Names::read(api, open.iter().map(named_in)).await?;
     let task = |open| task(open, voter.is_some(), &names, now);
     let page = HomePage {
-        live: Live::every(SELDOM),
         deletion: deletion(api, &shell).await?,
         heading,
         has_more,

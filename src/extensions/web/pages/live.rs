@@ -1,61 +1,167 @@
-//! Keeps an open page up to date.
+//! Keeps every open page true.
 //!
-//! `scripts/following.js` asks for the page again and replaces the elements that have `data-part` and an id. Forms are
-//! never inside of such parts, so nothing that the reader has typed is lost. If the rest of the page is out of date too,
-//! the script says so.
+//! A page says from which state of the cluster it was made. `scripts/following.js` waits for news about that state at
+//! `?seen=`, which a node renders once for all readers with the same rights. The script asks for the whole page again at
+//! once if the stage differs: after a restore, when the node loses or finds a leader, or when a vote ends. After any other
+//! write it asks a little later. It applies the differences, or marks the page as old while it cannot.
 
 use std::time::Duration;
 
-use aegis_language::{Text, t};
+use aegis_answers::node::{self, ClusterStatus, LastRestore};
+use aegis_answers::proposals;
+use aegis_crypto::Digest;
+use aegis_language::Language;
+use aegis_ledger::ProposalNo;
 use askama::Template;
 use askama::filters::HtmlSafe;
+use jiff::{SignedDuration, Timestamp};
 
-/// The pause for something that people wait for, like the answer of an approver.
-pub(super) const OFTEN: Duration = Duration::from_secs(3);
-/// The pause for lists, and for votes that change by the day.
-pub(super) const SELDOM: Duration = Duration::from_secs(30);
+use super::progress::VotingProgress;
+use super::{CLUSTER_PAGE, cluster, meetings};
+use crate::api::{Api, ApiError, read, read_if_visible};
+use crate::moment::Moment;
+use crate::page::HtmlPage;
+use crate::possibly_old::lacks_leader;
+use crate::shell::{MenuPlace, Shell};
 
-/// Tells the script how to refresh a page, and has the notices for a page that is out of date.
-#[derive(Debug, Default, Template)]
+/// Without news, a page is requested again after this time, since it says how much time is left.
+const SELDOM: Duration = Duration::from_secs(30);
+/// Drafts and comments change without the log, and so does a page for which no leader has answered.
+const OFTEN: Duration = Duration::from_secs(2);
+/// The pause between two requests for a whole page grows with the number of open pages, which limits a node's load.
+const PAUSE_MIN: Duration = Duration::from_secs(1);
+const PAUSE_FOR_EACH_PAGE: Duration = Duration::from_millis(20);
+/// All pages tell of a restore for this long. The first page and that of the cluster go on for longer.
+const RESTORE_ON_ALL_PAGES: SignedDuration = SignedDuration::from_hours(24);
+const RESTORE_ON_FIRST_PAGE: SignedDuration = SignedDuration::from_hours(30 * 24);
+
+/// The thing whose news a page waits for. Those about a vote, a meeting or the cluster bring parts of their pages.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum NewsSubject {
+    #[default]
+    Log,
+    Vote(ProposalNo),
+    Meeting(Digest),
+    Cluster,
+}
+
+impl NewsSubject {
+    /// Reads the subject of a request for news, and the version that the page has seen.
+    pub fn asked_for<'q>(path: &str, query: &'q str) -> Option<(Self, &'q str)> {
+        let subject = match path.strip_prefix("meetings/") {
+            Some(id) => Self::Meeting(id.parse().ok()?),
+            None if path.is_empty() => Self::Log,
+            None if path == CLUSTER_PAGE => Self::Cluster,
+            None => Self::Vote(path.parse().ok()?),
+        };
+        Some((subject, query.strip_prefix("seen=")?))
+    }
+
+    fn address(self) -> String {
+        match self {
+            Self::Log => "/".to_owned(),
+            Self::Vote(id) => format!("/{id}"),
+            Self::Meeting(id) => format!("/meetings/{id}"),
+            Self::Cluster => format!("/{CLUSTER_PAGE}"),
+        }
+    }
+
+    /// Renders the news, and returns them with their version. `open_pages` is the number of pages that wait on this server.
+    pub async fn news(
+        self,
+        api: &dyn Api,
+        language: Language,
+        open_pages: u32,
+    ) -> Result<(String, HtmlPage), ApiError> {
+        let status = read_if_visible(api, node::STATUS.target()).await?;
+        let (stage, parts) = match self {
+            Self::Log => (String::new(), HtmlPage::part(language, &NoParts)),
+            Self::Vote(id) => {
+                let proposal = read(api, proposals::READ.of(id).stale()).await?;
+                let progress = VotingProgress::read(api, &proposal).await?;
+                (VotingProgress::stage(&proposal), HtmlPage::part(language, &progress))
+            }
+            Self::Meeting(id) => meetings::news(api, id, language).await?,
+            Self::Cluster => (String::new(), cluster::parts(api, status.as_ref(), language).await?),
+        };
+        let following = Following { subject: self, stage, ..Following::default() };
+        let is_old = status.as_ref().is_some_and(lacks_leader);
+        let live = Live::new(status.as_ref(), &following, is_old, RESTORE_ON_ALL_PAGES);
+        let parts = String::from_utf8_lossy(&parts.body);
+        let version = Digest::of(format!("{} {} {parts}", live.stage, live.index)).to_string();
+        let version = String::from_iter(version.chars().take(16));
+        let pause = PAUSE_MIN.max(PAUSE_FOR_EACH_PAGE * open_pages);
+        let live = Live { news: Some((version.clone(), pause)), ..live };
+        Ok((version, HtmlPage::part(language, &News { live, parts: &parts })))
+    }
+}
+
+#[derive(Template)]
+#[template(ext = "html", source = "")]
+struct NoParts;
+
+#[derive(Template)]
+#[template(ext = "html", source = "{{ live }}{{ parts|safe }}")]
+struct News<'p> {
+    live: Live,
+    parts: &'p str,
+}
+
+/// Says how a page follows the cluster.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Following {
+    pub(crate) subject: NewsSubject,
+    /// Differs whenever the subject has changed so much that the whole page must follow at once.
+    pub(crate) stage: String,
+    pub(crate) shows_drafts: bool,
+    /// Whether the page cannot be requested again, because it answers a form or has an invitation. It gets only notices.
+    pub(crate) is_fixed: bool,
+}
+
+/// The state from which a page was made, and the notices about it.
+#[derive(Template)]
 #[template(path = "live.html")]
-pub(super) struct Live {
-    /// The time between two requests. `None` if the page does not change any more.
-    pub(super) pause: Option<Duration>,
-    /// `None` if the script asks for the whole page.
-    pub(super) feed: Option<PartsFeed>,
-    /// `None` if all that can change is inside of parts.
-    pub(super) stage: Option<PageStage>,
+pub(crate) struct Live {
+    subject: NewsSubject,
+    /// Begins with the incarnation.
+    stage: String,
+    index: u64,
+    every: Duration,
+    is_fixed: bool,
+    is_old: bool,
+    restore: Option<LastRestore>,
+    /// The version of news, and the least pause before the whole page is requested again.
+    news: Option<(String, Duration)>,
 }
 
 /// A template escapes its own values.
 impl HtmlSafe for Live {}
 
-/// A route that answers with the parts of a page as soon as they differ from a version.
-#[derive(Debug)]
-pub(super) struct PartsFeed {
-    pub(super) address: String,
-    pub(super) version: String,
-}
-
-/// The state on which the rest of a page depends.
-#[derive(Debug)]
-pub(super) struct PageStage {
-    pub(super) name: String,
-    /// Tells the reader that the stage has ended.
-    pub(super) news: Text,
-    /// The text of the link that loads the page again.
-    pub(super) link: Text,
-}
-
 impl Live {
-    pub(super) fn every(pause: Duration) -> Self {
-        Self { pause: Some(pause), ..Self::default() }
+    fn new(status: Option<&ClusterStatus>, following: &Following, is_old: bool, restore_for: SignedDuration) -> Self {
+        let (incarnation, index) = status.map_or((0, 0), |it| (it.incarnation, it.applied_index));
+        let is_recent = |it: &LastRestore| Timestamp::now().duration_since(it.at.timestamp()) < restore_for;
+        Self {
+            subject: following.subject,
+            stage: format!("{incarnation} {is_old} {}", following.stage),
+            index,
+            every: if is_old || following.shows_drafts { OFTEN } else { SELDOM },
+            is_fixed: following.is_fixed,
+            is_old,
+            restore: status.and_then(|it| it.last_restore).filter(is_recent),
+            news: None,
+        }
     }
 }
 
-impl PageStage {
-    /// A stage whose end can have several reasons.
-    pub(super) fn new(name: String) -> Self {
-        Self { name, news: t!("live-something-changed"), link: t!("live-show-what-new") }
+impl Shell {
+    pub(crate) fn live(&self) -> Live {
+        let is_first = matches!(self.place, MenuPlace::ForYou | MenuPlace::Cluster);
+        let restore_for = if is_first { RESTORE_ON_FIRST_PAGE } else { RESTORE_ON_ALL_PAGES };
+        Live::new(self.status.as_deref(), &self.following, self.possibly_old.is_set(), restore_for)
+    }
+
+    pub(crate) fn follow(&mut self, subject: NewsSubject, stage: String) {
+        (self.following.subject, self.following.stage) = (subject, stage);
     }
 }

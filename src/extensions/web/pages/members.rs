@@ -1,6 +1,7 @@
 //! The members of a space, and the pages on which they are looked after.
 
 mod delegating;
+mod dependents;
 mod history;
 mod inviting;
 mod member;
@@ -179,8 +180,8 @@ async fn list(api: &dyn Api, mut shell: Shell, request: &BrowserRequest<'_>) -> 
         shell,
     };
     let script = match &page.delegations {
-        Some(own) if !own.given.is_empty() => acting_script(&page.shell),
-        _ => Script::Reading,
+        Some(_) => acting_script(&page.shell),
+        None => Script::Reading,
     };
     Ok(HtmlPage::render(page.shell.language, 200, &page, script, None))
 }

@@ -57,13 +57,22 @@ use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
-pub use cluster::CLUSTER_PAGE;
+use cluster::CLUSTER_PAGE;
+pub(crate) use live::Following;
+pub use live::NewsSubject;
 pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
-pub use progress::progress;
 pub use signed_form::{FormRefusal, SignedForm};
 
 /// Renders the page at an address. Returns `None` if there is none.
 pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlPage> {
+    // The script of an open page adds this parameter when it asks for the page again.
+    match request.query.strip_suffix("&bare").or((request.query == "bare").then_some("")) {
+        Some(query) => render(api, BrowserRequest { query, ..request }).await.map(HtmlPage::bare),
+        None => render(api, request).await,
+    }
+}
+
+async fn render(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlPage> {
     if request.path == "refusal" {
         return Some(refusal::part(&request));
     }
@@ -99,12 +108,11 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         Err(error) => return Some(fail(Shell::new(None, &request, place), &error)),
     };
     let mut shell = Shell::new(status.as_ref(), &request, place);
-    let is_for_reading = second.is_none() && (matches!(first, "decisions" | CLUSTER_PAGE) || is_proposal(first));
-    let own_data = is_for_reading.then(|| shell.possibly_old.over(api, status.as_ref()));
-    let api: &dyn Api = match &own_data {
-        Some(own_data) => own_data,
-        None => api,
-    };
+    shell.following.is_fixed |= matches!(first, "join" | "recover");
+    shell.following.shows_drafts = first == "drafts" || second == Some("questions");
+    let own_data = shell.possibly_old.over(api, status.as_ref());
+    // Nothing in an export would say that it is incomplete.
+    let api = if first == export::FILE { api } else { &own_data };
     if let Err(error) = recognise_reader(api, &mut shell).await {
         return Some(fail(shell, &error));
     }

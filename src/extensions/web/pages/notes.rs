@@ -16,10 +16,7 @@ use serde_json::json;
 use super::text::with_links;
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
-use crate::page::HtmlPage;
 use crate::people::{Names, Person};
-use crate::request::BrowserRequest;
-use crate::scripts::Script;
 use crate::shell::Shell;
 use excerpt::{ChangeExcerpt, quote};
 
@@ -236,14 +233,6 @@ pub(super) async fn read_beside<A: DeserializeOwned>(api: &dyn Api, shell: &Shel
         tracing::debug!(code = error.code, "a page leaves out drafts or comments");
         None
     })
-}
-
-/// Renders a page. Its own script asks for it again with `?parts`, and needs neither style nor script then.
-pub(super) fn render(page: &impl Template, script: Script, request: &BrowserRequest<'_>) -> HtmlPage {
-    match request.parameter("parts") {
-        Some(_) => HtmlPage::bare(request.language, page),
-        None => HtmlPage::render(request.language, 200, page, script, None),
-    }
 }
 
 #[cfg(test)]

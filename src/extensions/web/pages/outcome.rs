@@ -63,6 +63,9 @@ impl StateMark {
     /// Like [`Self::of`], but a vote between options approves nothing.
     fn of_proposal(proposal: &Proposal) -> Self {
         match &proposal.status {
+            status if *status == Status::NoQuorum && proposal.state.lacking_support.is_some() => {
+                Self::bad(t!("outcome-too-few-supporters"))
+            }
             status if proposal.options().is_empty() || !is_approved(status) => Self::of(status),
             status if *status == Status::Appealed => Self::doubtful(t!("outcome-decided-under-appeal")),
             _ => Self::good(t!("outcome-decided")),

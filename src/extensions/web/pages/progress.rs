@@ -1,45 +1,35 @@
 //! The parts of an open vote's page that change. They contain nothing that only one reader may see, so a node renders
 //! them once for all readers with the same rights.
 
-use std::time::Duration;
-
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
-use aegis_crypto::Digest;
 use aegis_explain::meeting::attendance;
 use aegis_explain::standing::HoldProgress;
-use aegis_language::{Language, Text, t};
+use aegis_language::{Text, t};
 use aegis_ledger::EarlyClose;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use serde::Deserialize;
 
-use super::live::{Live, PageStage, PartsFeed};
 use super::signed::parse;
 use super::voters::{LISTED_MAX, Voters};
 use crate::api::{Api, ApiError, read};
 use crate::moment::{Moment, time_left, time_left_in_meeting};
 use crate::numbers::figure;
-use crate::page::HtmlPage;
 use crate::people::Person;
 
-/// While votes pour in, a page asks for its parts no more often than this.
-const PAUSE: Duration = Duration::from_millis(500);
 /// The number of squares in a row, and the size of a square with its gap.
 const SQUARES: usize = 12;
 const SQUARE: usize = 25;
 
 #[derive(Template)]
-#[template(ext = "html", source = r#"{{ live }}<span id="left" data-part>{{ left }}</span>{{ turnout }}{{ voters }}"#)]
+#[template(ext = "html", source = r#"<span id="left">{{ left }}</span>{{ turnout }}{{ voters }}"#)]
 pub(super) struct VotingProgress {
-    pub(super) live: Live,
     /// Says how much time is left.
     pub(super) left: Text,
     pub(super) turnout: Turnout,
     pub(super) voters: Voters,
-    /// Differs whenever the content differs.
-    version: String,
 }
 
 #[derive(Template)]
@@ -110,6 +100,9 @@ impl Turnout {
             voters.absent.is_empty() && !voters.represented.is_empty()
         };
         let waits = is_complete && ends_with_last_ballot(api, proposal).await?;
+        let support = proposal.state.rule.as_ref().and_then(|rule| rule.support).filter(|it| it.short && voted < size);
+        let is_backed = |needed| !results.hidden && proposal.options().is_empty() && heads.r#for >= needed;
+        let needed_supporters = support.map(|it| it.supporters).filter(|needed| !is_backed(*needed));
         let mut heading = t!("home-voted", voted, size).figures();
         let mut chart = TurnoutChart::new(voted, size);
         if let Some(id) = proposal.state.meeting() {
@@ -128,6 +121,7 @@ impl Turnout {
                 {
                     attendance(vote)
                 }
+                0 if let Some(needed) = needed_supporters => t!("turnout-quorum-but-supporters", needed),
                 0 => t!("turnout-enough-voted"),
                 _ if !proposal.takes_ballots() => t!("turnout-too-few-voted"),
 
@@ -169,30 +163,12 @@ impl VotingProgress {
         };
         let voters = Voters::read(api, proposal).await?;
         let turnout = Turnout::read(api, proposal, &voters).await?;
-        let stage = format!("{} {is_open}", proposal.state.round);
-        let version = Digest::of(format!("{stage}{left:?}{turnout}{voters}")).to_string();
-        let version: String = version.chars().take(16).collect();
-        let live = Live {
-            pause: is_open.then_some(PAUSE),
-            feed: Some(PartsFeed { address: format!("/{}/progress", proposal.proposal_id), version: version.clone() }),
-            stage: Some(PageStage { name: stage, news: t!("turnout-voting-ended"), link: t!("turnout-see-result") }),
-        };
-        Ok(Self { live, left, turnout, voters, version })
+        Ok(Self { left, turnout, voters })
     }
-}
 
-/// Renders the parts alone, for pages that refresh them. Returns their version as well.
-/// Fails if the API refuses the request, or voting has not opened.
-pub async fn progress(api: &dyn Api, id: &str, language: Language) -> Result<(String, HtmlPage), ApiError> {
-    if id == super::CLUSTER_PAGE {
-        return super::cluster::parts(api, language).await;
+    pub(super) fn stage(proposal: &Proposal) -> String {
+        format!("{} {}", proposal.state.round, proposal.takes_ballots())
     }
-    if let Ok(meeting) = id.parse() {
-        return super::meetings::progress(api, meeting, language).await;
-    }
-    let proposal = read(api, proposals::READ.of(id).stale()).await?;
-    let progress = VotingProgress::read(api, &proposal).await?;
-    Ok((progress.version.clone(), HtmlPage::part(language, &progress)))
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use aegis_language::{Text, t};
 use aegis_ledger::{FullResult, OptionId, Outcome, ProposalType, Statement, Status, Winners};
 use askama::Template;
 use askama::filters::HtmlSafe;
+use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 
 use super::outcome::is_approved;
@@ -16,6 +17,8 @@ use super::way::{Certainty, Way};
 use crate::api::{Api, ApiError, RecountVerdict};
 use crate::scripts::Script;
 use crate::shell::Shell;
+
+const USUAL_WAIT: SignedDuration = SignedDuration::from_secs(20);
 
 #[derive(Template)]
 #[template(path = "proof.html")]
@@ -36,8 +39,8 @@ pub(super) struct Proof {
     /// Names the part of the page that is compared with the certificate.
     subject: Text,
     is_certified: bool,
-    /// Whether the answers were still hidden when the page was made.
-    is_hidden: bool,
+    /// Whether the certificate takes longer than usual.
+    is_late: bool,
     has_ballots: bool,
     bundle: Target<Raw>,
     pub(super) certainty: Option<Certainty>,
@@ -113,15 +116,11 @@ impl Proof {
                 t!("proof-about-text-shown-here")
             },
             is_certified: state.certified,
-            is_hidden: state.hidden,
+            is_late: !state.certified
+                && state.closed_at.is_some_and(|at| Timestamp::now().duration_since(at.timestamp()) > USUAL_WAIT),
             has_ballots: state.ballots_deleted.is_none(),
             bundle: results::BUNDLE.of(id),
         })
-    }
-
-    /// Whether a certificate is still to come.
-    pub(super) const fn is_awaited(&self) -> bool {
-        !self.is_certified && !matches!(self.check, ProofCheck::Impossible(_))
     }
 
     pub(super) const fn script(&self) -> Script {

@@ -1,7 +1,7 @@
 //! A proposal on which people vote, or whose voting has not opened yet.
 
+use aegis_answers::governance;
 use aegis_answers::proposals::Proposal;
-use aegis_answers::{Time, governance};
 use aegis_explain::ignored_delegations;
 use aegis_explain::meeting::meeting_rules;
 use aegis_explain::results::later_round;
@@ -11,15 +11,14 @@ use aegis_explain::{DocumentEffect, OptionLabels, closed_round, refusal_sentence
 use aegis_language::{Text, t};
 use aegis_ledger::{MeetingRules, ProposalType, Status, Terms};
 use askama::Template;
-use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
 use super::action::ActionView;
 use super::advice::AdviceView;
 use super::answer::{last_vote, own_answer};
-use super::ballot::{BallotKind, BallotView};
+use super::ballot::{BallotKind, BallotView, EarlierAnswer};
 use super::follow_up::FollowUp;
-use super::live::{Live, OFTEN, PageStage, SELDOM};
+use super::live::NewsSubject;
 use super::markdown::Description;
 use super::progress::VotingProgress;
 use super::proposing::amounts_of;
@@ -63,8 +62,6 @@ struct ProposalPage {
     no_ballot: Option<NoBallot>,
     /// `None` unless ballots can be cast.
     progress: Option<VotingProgress>,
-    /// Refreshes the page while there is no `progress`.
-    waiting: Live,
     rules: Vec<Text>,
     /// It can name options, whose numbers must stay as they are.
     tie_rule: Option<Text>,
@@ -76,7 +73,6 @@ struct ProposalPage {
 
 /// The reader's own vote.
 struct OwnVoteView {
-    id: String,
     answer: Text,
     reason: Option<String>,
     is_final: bool,
@@ -105,9 +101,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
     let has_opened = state.voting_opened_at.is_some();
     let names = Names::read(api, [&proposal.author]).await?;
     let opens = state.opens_at.filter(|_| !has_opened && state.unopened.is_none());
-    let opens_soon = opens
-        .map(Time::timestamp)
-        .is_some_and(|opens| opens.duration_since(Timestamp::now()) < SignedDuration::from_mins(5));
     let labels = OptionLabels::of(&proposal);
     let mut page = ProposalPage {
         unopened_options: labels.names(labels.ids().filter(|_| !has_opened)),
@@ -128,10 +121,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         ballot: None,
         no_ballot: None,
         progress: None,
-        waiting: Live {
-            stage: Some(PageStage::new(format!("waits {}", proposal.status))),
-            ..Live::every(if has_opened || opens_soon || proposal.state.meeting().is_some() { OFTEN } else { SELDOM })
-        },
         rules: Vec::new(),
         tie_rule: None,
         signed: Vec::new(),
@@ -161,6 +150,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         page.rules = rules_of(&proposal).into_iter().map(Text::figures).collect();
         page.tie_rule = tie_rule(&proposal);
         page.progress = Some(progress);
+        page.shell.follow(NewsSubject::Vote(*proposal.proposal_id), VotingProgress::stage(&proposal));
         // In a meeting, the ballot must be on the first screen of a phone.
         if state.in_meeting.is_none() {
             page.advice = AdviceView::read(api, &page.shell, *proposal.proposal_id).await;
@@ -217,12 +207,9 @@ impl ProposalPage {
         let may_change = parse::<PolicySettings>(&terms.policy)?.vote_change;
         let vote = last_vote(api, Some(&reader), proposal).await?;
         let is_final = vote.is_some() && !may_change;
-        self.own_vote = vote.map(|vote| OwnVoteView {
-            id: vote.vote_id.to_string(),
-            answer: own_answer(&vote, proposal),
-            reason: vote.justification,
-            is_final,
-        });
+        let earlier = vote.as_ref().map(EarlierAnswer::from).unwrap_or_default();
+        self.own_vote =
+            vote.map(|vote| OwnVoteView { answer: own_answer(&vote, proposal), reason: vote.justification, is_final });
         let delegate = elector.as_ref().and_then(|it| it.delegate.as_ref());
         if let Some(delegate) = delegate.filter(|_| self.own_vote.is_none()) {
             self.delegate = Some(Names::read(api, [delegate]).await?.of(delegate));
@@ -230,7 +217,7 @@ impl ProposalPage {
         if !is_final {
             self.represented = Represented::read(api, proposal, &reader).await?;
             let credits = elector.map_or(0, |elector| elector.credits);
-            let view = BallotView::new(proposal, terms, credits, &self.shell);
+            let view = BallotView::new(proposal, terms, credits, earlier, &self.shell);
             self.ballot = Some(view);
         }
         Ok(())

@@ -63,9 +63,6 @@ struct ProposePage {
     /// Whether a policy of the space has several rounds.
     offers_rounds: bool,
     amounts: Vec<AmountField>,
-    /// What the page's script does with the form when the page is loaded again: `change` or `check`. Empty if the form
-    /// was never sent.
-    resumes: &'static str,
 }
 
 impl ProposePage {
@@ -82,7 +79,6 @@ impl ProposePage {
             moved: None,
             is_run_off: false,
             picker: None,
-            resumes: "",
         }
     }
 
@@ -129,7 +125,13 @@ impl ProposePage {
         };
         let draft = from_draft::read_draft(api, &self.shell, &id).await?;
         match request.form {
-            Some(_) => from_draft::set_texts(&mut self.fields, &draft),
+            Some(_) if self.fields.typed("draft-settings") == from_draft::settings_of(&draft) => {
+                from_draft::set_texts(&mut self.fields, &draft);
+            }
+            Some(_) => {
+                from_draft::fill(&mut self.fields, &draft);
+                self.errors.push(FieldError::general(t!("check-draft-has-changed")));
+            }
             None => from_draft::fill(&mut self.fields, &draft),
         }
         if !draft.may.submit {
@@ -217,14 +219,13 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'
     let mut page = ProposePage::new(shell, fields);
     let written_in = page.use_draft(api, request).await?;
     if let Some(form) = request.form {
-        page.resumes = "change";
         page.offer_vote_on_single_candidate();
         if let Some(refusal) = refusal(request) {
             page.errors.push(FieldError::general(refusal));
         } else if page.errors.is_empty() && field(form, "change").is_none() && !WHO.is_searching(form) {
             match drafting::draft(&page.fields, Timestamp::now(), request.language) {
                 Err(errors) => page.errors = errors,
-                Ok(_) if page.shell.member.is_none() => page.resumes = "check",
+                Ok(_) if page.shell.member.is_none() => {}
                 Ok(draft) => match check::page(api, &page.shell, &page.fields, draft, written_in.as_ref()).await? {
                     Ok(checked) => return Ok(checked),
                     Err(error) => page.errors.push(error),
@@ -273,7 +274,6 @@ pub(super) fn unanswered(shell: Shell, form: &str, error: &ApiError) -> HtmlPage
     let fields = parse(&shell, form);
     let mut page = ProposePage::new(shell, fields);
     page.errors.push(FieldError::general(Text::paragraph([t!("propose-your-proposal-cannot"), error.sentence()])));
-    page.resumes = "change";
     page.finish()
 }
 

@@ -97,5 +97,5 @@ pub(super) async fn page(
         thread,
         shell,
     };
-    Ok(notes::render(&page, Script::Discussing, request))
+    Ok(HtmlPage::render(request.language, 200, &page, Script::Discussing, None))
 }

@@ -6,14 +6,12 @@ use aegis_language::{Text, ToText as _, t};
 
 use aegis_explain::results::finality;
 use aegis_explain::series::series_text;
-use aegis_ledger::Status;
 use askama::Template;
 
 use super::action::ActionView;
 use super::answer::{answer, last_vote, own_answer};
 use super::count::{CountView, VoteCount};
 use super::follow_up::FollowUp;
-use super::live::{Live, OFTEN, PageStage, SELDOM};
 use super::markdown::Description;
 use super::outcome::Headline;
 use super::proof::Proof;
@@ -46,7 +44,6 @@ struct ResultPage {
     voters: Voters,
     /// Says how a recurring vote goes on.
     series: Option<Text>,
-    live: Live,
 }
 
 /// The vote that has counted for the reader.
@@ -90,7 +87,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         own_vote,
         voters,
         series: series.map(Text::sentence),
-        live: live(&shell, &proposal, &proof),
         proof,
         shell,
     };
@@ -117,18 +113,4 @@ impl OwnVote {
             reason: None,
         }))
     }
-}
-
-/// A result changes when it is certified, appealed, or decided by an arbiter.
-fn live(shell: &Shell, proposal: &Proposal, proof: &Proof) -> Live {
-    let may_change = matches!(
-        proposal.status.known(),
-        Some(Status::Approved | Status::Executed | Status::Appealed | Status::Escalated | Status::Halted)
-    );
-    // `aegis ui` would count all ballots again for each request.
-    let pause = if proof.is_awaited() { Some(OFTEN) } else { (may_change && !shell.signs).then_some(SELDOM) };
-    let (state, is_appealed) = (&proposal.state, proposal.status == Status::Appealed);
-    let outcome = state.outcome.as_ref().map(ToString::to_string);
-    let stage = format!("{} {} {is_appealed}", state.round, outcome.unwrap_or_default());
-    Live { pause, feed: None, stage: Some(PageStage::new(stage)) }
 }

@@ -130,6 +130,8 @@ fn meeting_form(form: &str) -> Option<SignedForm> {
     for (name, value) in document.as_object_mut()?.values_mut().next()?.as_object_mut()? {
         if value.is_null() {
             *value = text_field(form, name).filter(|text| !text.is_empty()).into();
+        } else if *value == "" {
+            *value = text_field(form, name).filter(|text| !text.is_empty())?.into();
         } else if value.as_array().is_some_and(Vec::is_empty) {
             *value = fields(form, name).into();
         }

@@ -14,7 +14,6 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::answer::answer;
-use super::live::{Live, SELDOM};
 use super::text::shortened;
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::moment::Moment;
@@ -229,7 +228,6 @@ struct VoterListPage {
     /// Whether the page would list answers that are hidden or secret.
     is_withheld: bool,
     next: Option<String>,
-    live: Live,
 }
 
 /// A page of the whole list of votes, or of those who have not voted.
@@ -253,7 +251,6 @@ pub(super) async fn page(
     let page = VoterListPage {
         next: next.map(|cursor| link(&address, &[("cursor", Some(&cursor))])),
         is_withheld: lists_votes && (proposal.state.hidden || proposal.state.secret),
-        live: Live { pause: voters.is_open.then_some(SELDOM), ..Live::default() },
         title: proposal.core.title,
         voters,
         shell,

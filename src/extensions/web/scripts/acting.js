@@ -1,8 +1,8 @@
 // Signs governance commands, like delegating a vote. The fields of a form are the members of the command's document.
 
 import { canonical, sha256 } from '../../../../clients/js/signing.js';
-import { showState } from './reading.js';
-import { signingClient, untilAnswered } from './sending.js';
+import { enhance } from './patching.js';
+import { sendSigned } from './sending.js';
 
 /**
  * Removes an agent. This command has claims of its own instead of a document.
@@ -25,16 +25,10 @@ function enableActing(form) {
     // An empty field stands for a member that is left out, which the signed document contains as `null`.
     const fields = [...new FormData(form)].map(([name, value]) => [name, String(value) || null]);
     const { agent, space, erasure, ...members } = Object.fromEntries(fields);
-    const client = await signingClient();
-    if (!client) {
-      showState(form, 'no-key');
-      return;
-    }
-    showState(form, 'sending');
     const inPath = { ...agent && { agent }, ...space && { space }, ...erasure && { erasure } };
     const path = route.replace('{id}', encodeURIComponent(agent ?? space ?? erasure ?? ''));
-    const send = () => (act === 'remove_agent' ? removeAgent(client, agent) : client.act(act, path, members, inPath));
-    if (await untilAnswered(form, client, send) === undefined) {
+    const answer = await sendSigned(form, (client) => (act === 'remove_agent' ? removeAgent(client, agent) : client.act(act, path, members, inPath)));
+    if (answer === undefined) {
       return;
     }
     if (next) {
@@ -45,4 +39,4 @@ function enableActing(form) {
   });
 }
 
-document.querySelectorAll('form[data-act]').forEach((form) => enableActing(/** @type {HTMLFormElement} */ (form)));
+enhance('form[data-act]', enableActing);

@@ -1,69 +1,19 @@
-// Sends the changes that buttons and choices stand for, and brings the parts of the page up to date afterwards.
+// Sends the changes that buttons and choices stand for, and brings the page up to date afterwards.
 //
 // A control has the method and the path of its request in `data-route`, and the body in `data-body`. A list of bodies stands
 // for several requests. A body whose `id` is null gets a random one, so that it applies once however often it is sent.
 
 import { Refused } from '../../../../clients/js/errors.js';
 import { DRAFT_RETRY_MS, draftRequest } from './drafts/draftpass.js';
-import { replacePart } from './following.js';
-import { localise } from './locale.js';
-import { renewPass } from './keys/pass.js';
+import { refresh } from './following.js';
+import { enhance } from './patching.js';
 import { showState } from './reading.js';
 import { fillRefusal } from './refusals.js';
-import { pause, requestPage } from './requests.js';
-
-// While others type, the page asks for its parts at most this often.
-const PARTS_PAUSE_MS = 700;
+import { pause } from './requests.js';
 
 const sendingNotice = document.getElementById('sending') ?? document.createElement('section');
 /** @type {Promise<unknown>} */
 let lastChange = Promise.resolve();
-let arePartsStale = false;
-let isRefreshing = false;
-
-/** Replaces the parts that have changed. Returns whether it could replace all of them. */
-async function replaceParts() {
-  const query = new URLSearchParams(location.search);
-  query.set('parts', '');
-  const { status, response: page } = await requestPage(`?${query}`);
-  if (status === 404) {
-    // The read pass may have expired.
-    await renewPass().catch(console.error);
-  }
-  if (status !== 200 || page?.documentElement.dataset.reader !== document.documentElement.dataset.reader) {
-    return status === 410;
-  }
-  document.title = page.title;
-  let isComplete = true;
-  for (const part of page.querySelectorAll('[data-part]')) {
-    const [shown, fresh, selection] = [document.getElementById(part.id), document.importNode(part, true), getSelection()];
-    localise(fresh);
-    if (shown && !shown.isEqualNode(fresh)) {
-      // No part moves while the reader presses something. A part also waits while text in it is selected.
-      if (document.querySelector('main :active') || (!selection?.isCollapsed && selection?.containsNode(shown, true))) {
-        isComplete = false;
-      } else {
-        replacePart(shown, fresh);
-      }
-    }
-  }
-  return isComplete;
-}
-
-export async function refreshParts() {
-  arePartsStale = true;
-  if (isRefreshing) {
-    return;
-  }
-  isRefreshing = true;
-  while (arePartsStale) {
-    arePartsStale = false;
-    const isComplete = await replaceParts();
-    arePartsStale ||= !isComplete;
-    await pause(isComplete ? PARTS_PAUSE_MS : DRAFT_RETRY_MS);
-  }
-  isRefreshing = false;
-}
 
 /**
  * @param {string} route
@@ -105,14 +55,13 @@ export function sendChange(route, body) {
  * @param {(form: HTMLFormElement) => Promise<unknown>} send
  */
 export function onSubmit(selector, send) {
-  const form = /** @type {HTMLFormElement | null} */ (document.querySelector(selector));
-  form?.addEventListener('submit', async (event) => {
+  enhance(selector, (/** @type {HTMLFormElement} */ form) => form.addEventListener('submit', async (event) => {
     event.preventDefault();
     if (!form.ariaBusy) {
       form.ariaBusy = 'true';
       await send(form).finally(() => { form.ariaBusy = null; });
     }
-  });
+  }));
 }
 
 /** @param {HTMLElement} control */
@@ -122,7 +71,6 @@ async function useControl(control) {
   if (!route || control.ariaDisabled === 'true' || (question && !confirm(question))) {
     return;
   }
-  // The mark also makes the part differ from the node's, so a choice that is refused does not stay on the page.
   control.ariaDisabled = String(control.matches('button'));
   let answer;
   for (const each of [JSON.parse(body)].flat()) {
@@ -132,7 +80,12 @@ async function useControl(control) {
   if (answer && next) {
     location.assign(next);
   } else {
-    refreshParts();
+    await refresh();
+    control.ariaDisabled = null;
+    // A choice that was refused must not stay on the page.
+    for (const choice of answer ? [] : control.closest('[data-route]')?.querySelectorAll('input, option') ?? []) {
+      Object.assign(choice, { checked: choice.hasAttribute('checked'), selected: choice.hasAttribute('selected') });
+    }
   }
 }
 

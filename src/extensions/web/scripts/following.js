@@ -1,109 +1,160 @@
-// Keeps a page up to date, as pages/live.rs describes.
+// Keeps every open page true, as pages/live.rs describes.
 
-import { localise } from './locale.js';
-import { DENIED, renewPass } from './keys/pass.js';
+import { renewPass } from './keys/pass.js';
+import { FORM_IN_USE, identityOf, patch } from './patching.js';
 import { showState } from './reading.js';
 import { pause, requestPage } from './requests.js';
 
+// While news pour in, a page asks for them no more often than this.
+const NEWS_PAUSE_MS = 500;
 // While a node does not answer, the page asks again after this time.
-const ASK_AGAIN_MS = 5_000;
+const ASK_AGAIN_MS = 3_000;
+// A page waits this many times as long as its last refresh has taken, so that a costly page cannot keep a node busy.
+const PAUSE_FACTOR = 10;
+// A form that has changed under its reader's eyes cannot be sent for this long.
+const READING_MS = 2_000;
+// A link that leads to a download never ends the page.
+const LEAVING_MS = 10_000;
+
+/** @param {Document} page */
+const liveOf = (page) => page.getElementById('live')?.dataset ?? {};
 
 /**
- * Replaces a part. What the reader has unfolded stays open, and the focus stays where it is.
- * @param {HTMLElement} shown
- * @param {HTMLElement} fresh
+ * A page of another kind needs its own script, so it cannot be patched in.
+ * @param {Document} page
  */
-export function replacePart(shown, fresh) {
-  /** @param {HTMLElement} part @returns {HTMLElement[]} */
-  const controls = (part) => [.../** @type {NodeListOf<HTMLElement>} */ (part.querySelectorAll('a, summary, button, input, select, [tabindex]'))];
-  /** @param {HTMLElement} control */
-  const twin = (control) => {
-    /** @param {HTMLElement} other */
-    const isAlike = (other) => other.tagName === control.tagName && ['href', 'value'].every((name) => other.getAttribute(name) === control.getAttribute(name));
-    return controls(fresh).filter(isAlike)[controls(shown).filter(isAlike).indexOf(control)];
-  };
-  for (const summary of shown.querySelectorAll('summary')) {
-    twin(summary)?.parentElement?.toggleAttribute('open', summary.matches('[open] > *'));
+const kindOf = (page) => [page.querySelector('script')?.dataset.name, identityOf(page.querySelector('main > [data-app]'))].join();
+
+/** Whether the page cannot be requested again, because it answers a form or has an invitation. */
+export const isFixed = 'fixed' in liveOf(document);
+const [ownKind, { reader }] = [kindOf(document), document.documentElement.dataset];
+const mark = /** @type {HTMLElement} */ (document.getElementById('mark'));
+let [isCutOff, isOutdated] = [false, false];
+let [refreshedAt, ownPauseMs, crowdPauseMs, dueAt, timer, leftAt] = [Date.now(), 0, 0, Infinity, 0, 0];
+/** @type {Promise<Set<Element> | undefined> | undefined} */
+let nextRefresh;
+/** @type {Promise<unknown>} */
+let lastRefresh = Promise.resolve();
+
+function showMark() {
+  document.documentElement.toggleAttribute('data-cut-off', isCutOff);
+  showState(mark, (isCutOff && 'offline') || (isOutdated && !document.querySelector('form[aria-busy]') && 'outdated') || '');
+}
+
+const untilVisible = () => document.hidden && new Promise((resolve) => {
+  document.addEventListener('visibilitychange', resolve, { once: true });
+});
+
+/** @param {Iterable<Element>} parts */
+async function show(parts) {
+  // Nothing moves while the reader presses something.
+  while (document.querySelector('main :is(a, button, label, summary):active')) await pause(100);
+  const saving = [...document.querySelectorAll('form[data-saves]')];
+  const outdated = patch(parts);
+  for (const { id } of saving.filter((form) => !form.isConnected)) {
+    const successor = document.getElementById(id);
+    if (successor) {
+      showState(successor, 'changed');
+      successor.querySelectorAll('button').forEach(async (button) => {
+        button.disabled = true;
+        await pause(READING_MS);
+        button.disabled = false;
+      });
+    }
   }
-  const focused = /** @type {HTMLElement} */ (document.activeElement);
-  const target = shown.contains(focused) && (twin(focused) ?? Object.assign(fresh, { tabIndex: -1 }));
-  localise(fresh);
-  shown.replaceWith(fresh);
-  if (target) {
-    target.focus({ preventScroll: true });
+  return outdated;
+}
+
+/** Returns the page as it is now, or `undefined` if no node can serve it. */
+async function askForPage() {
+  const { status, response } = await requestPage(`${location.pathname}${location.search ? `${location.search}&` : '?'}bare`);
+  return status < 500 && status !== 429 && response?.getElementById('live') ? /** @type {Document} */ (response) : undefined;
+}
+
+async function refreshNow() {
+  const start = Date.now();
+  let page = await askForPage();
+  // The read pass may have expired.
+  if (page && page.documentElement.dataset.reader !== reader && await renewPass().catch(console.error)) {
+    page = await askForPage();
+  }
+  [isCutOff, refreshedAt, ownPauseMs] = [!page, Date.now(), (Date.now() - start) * PAUSE_FACTOR];
+  let outdated;
+  if (page && kindOf(page) === ownKind && page.documentElement.dataset.reader === reader) {
+    outdated = await show(page.querySelectorAll('body > header, body > main'));
+    document.title = page.title;
+    document.dispatchEvent(new Event('refreshed'));
+  } else if (page) {
+    outdated = new Set(document.querySelectorAll(FORM_IN_USE));
+    await show(page.querySelectorAll('#notices'));
+    if (!outdated.size && Date.now() - leftAt > LEAVING_MS) location.reload();
+  }
+  isOutdated = outdated ? outdated.size > 0 : isOutdated;
+  showMark();
+  refreshIn(page ? Number(liveOf(page).every) : 0);
+  return outdated;
+}
+
+/** Brings the page up to date. Returns the forms in use that it could not, or `undefined` if no node answers. */
+export function refresh() {
+  nextRefresh ??= lastRefresh.then(() => {
+    nextRefresh = undefined;
+    return refreshNow();
+  });
+  lastRefresh = nextRefresh.catch(console.error);
+  return nextRefresh;
+}
+
+/** @param {number} ms the least time after the last refresh */
+export function refreshIn(ms) {
+  const at = refreshedAt + (isCutOff ? ASK_AGAIN_MS : Math.max(ms, ownPauseMs, crowdPauseMs));
+  if (at < dueAt && !isFixed) {
+    dueAt = at;
+    clearTimeout(timer);
+    timer = setTimeout(async () => {
+      await untilVisible();
+      dueAt = Infinity;
+      refresh();
+    }, at - Date.now());
   }
 }
 
-/** @param {boolean} isCutOff */
-const showCutOff = (isCutOff) => document.documentElement.toggleAttribute('data-cut-off', isCutOff);
-
-/** @param {HTMLElement} notice */
-async function follow(notice) {
-  // The parts as the node has sent them. The browser changes their dates, and may translate them.
-  const sent = new Map([...document.querySelectorAll('[data-part]')].map((part) => [part.id, part.outerHTML]));
-  let isFormUsed = false;
-  for (const type of ['click', 'input']) {
-    addEventListener(type, ({ target }) => { isFormUsed ||= Boolean(/** @type {Element} */ (target).closest?.('form')); });
-  }
-  let isBusy = false;
-  addEventListener('input', () => { isBusy = true; });
-  addEventListener('click', ({ target }) => { isBusy ||= Boolean(/** @type {Element} */ (target).closest?.('a:not([download])')); });
-  let { pause: ms, version = '' } = notice.dataset;
+/** @param {string} seen the version of the last news */
+async function askForNews(seen) {
   // A page that expects news every second does not wait for the end of a long poll to say that none come.
   const patience = document.querySelector('[data-patience]')?.getAttribute('data-patience');
-  let stageState = '';
-  let wasDenied = false;
-  while (ms) {
-    await pause(Number(ms));
-    if (document.hidden) {
-      await new Promise((resolve) => { document.addEventListener('visibilitychange', resolve, { once: true }); });
+  const late = patience ? setTimeout(() => { isCutOff = true; showMark(); }, Number(patience)) : undefined;
+  const { status, response } = await requestPage(`${liveOf(document).news}?seen=${seen}`);
+  clearTimeout(late);
+  return status === 200 && response?.getElementById('live') ? /** @type {Document} */ (response) : undefined;
+}
+
+async function follow() {
+  for (let seen = ''; ; await pause(seen ? NEWS_PAUSE_MS : ASK_AGAIN_MS)) {
+    await untilVisible();
+    const news = await askForNews(seen);
+    const [shown, now] = [liveOf(document), news ? liveOf(news) : {}];
+    [seen, crowdPauseMs] = [now.version ?? '', Number(now.pause ?? 0)];
+    if (isFixed) {
+      isCutOff = !news;
+      showMark();
+      await show(news?.querySelectorAll('#notices') ?? []);
+    } else if (!news || isCutOff || now.stage !== shown.stage) {
+      await refresh();
+    } else {
+      await show(news.querySelectorAll('body > [id]:not(#live, #notices)'));
+      if (Number(now.index) > Number(shown.index)) refreshIn(0);
     }
-    const late = patience ? setTimeout(showCutOff, Number(patience), true) : undefined;
-    const { status, response: page } = await requestPage(notice.dataset.live ? notice.dataset.live + version : location.href);
-    clearTimeout(late);
-    const next = status === 200 && page?.querySelector('[data-live]');
-    showCutOff(!next);
-    const { reader } = next ? page.documentElement.dataset : { reader: undefined };
-    if (DENIED.includes(status) || (reader !== undefined && reader !== document.documentElement.dataset.reader)) {
-      if (wasDenied) {
-        showState(notice, 'denied');
-        return;
-      }
-      // The read pass may have expired.
-      wasDenied = await renewPass().then(() => true, () => false);
-      continue;
-    }
-    wasDenied = false;
-    if (!next) {
-      showState(notice, stageState || 'offline');
-      ms = String(ASK_AGAIN_MS);
-      continue;
-    }
-    for (const part of page.querySelectorAll('[data-part]')) {
-      const shown = document.getElementById(part.id);
-      const selection = getSelection();
-      // A part waits while the reader has selected text in it.
-      if (shown && sent.get(part.id) !== part.outerHTML && (selection?.isCollapsed || !selection?.containsNode(shown, true))) {
-        sent.set(part.id, part.outerHTML);
-        replacePart(shown, document.importNode(part, true));
-      }
-    }
-    document.title = page.title || document.title;
-    if (next.dataset.stage !== notice.dataset.stage) {
-      // A meeting goes on without the reader's help, unless that would lose an entered text or stop a link from opening.
-      if (document.querySelector('[data-reloads]') && !isBusy) {
-        location.reload();
-        return;
-      }
-      stageState = 'changed';
-      // A form that is in use stays, with its text and its messages.
-      document.querySelectorAll('[data-of-stage]').forEach((element) => element.toggleAttribute('hidden', !isFormUsed));
-    }
-    showState(notice, stageState);
-    ({ pause: ms, version = '' } = next.dataset);
   }
 }
 
-document.querySelectorAll('[data-live]').forEach((notice) => follow(/** @type {HTMLElement} */ (notice)));
-// This comes after `follow` has noted the parts as they were sent.
-localise(document);
+addEventListener('beforeunload', () => { leftAt = Date.now(); });
+// A link to the same address would only scroll if that has a fragment.
+addEventListener('click', (event) => {
+  if (event.target instanceof Element && event.target.closest('a[href=""]')) {
+    event.preventDefault();
+    location.reload();
+  }
+});
+refreshIn(Number(liveOf(document).every));
+follow();

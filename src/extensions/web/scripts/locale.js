@@ -27,25 +27,21 @@ export const dateAndTime = (seconds, language) => (
   new Date(seconds * 1000).toLocaleString(localeOf(language), { dateStyle: 'long', timeStyle: 'short' })
 );
 
-/** @param {ParentNode} within */
-export function localise(within) {
+/** @param {HTMLTimeElement | HTMLDataElement} element */
+export function localise(element) {
   const locale = localeOf();
-  /** @param {HTMLElement} element @param {string} text */
-  const write = (element, text) => Object.assign(element, { textContent: text, translate: false });
-  for (const time of within.querySelectorAll('time')) {
-    const moment = new Date(time.dateTime);
-    const isFull = 'full' in time.dataset;
-    const hasYear = isFull || moment.getFullYear() !== new Date().getFullYear();
-    const isDay = !time.dateTime.includes('T');
-    time.dir = 'auto';
-    write(time, moment.toLocaleString(locale, isDay ? { dateStyle: 'long', timeZone: 'UTC' } : {
-      weekday: 'long', day: 'numeric', month: 'long', hour: 'numeric', minute: '2-digit',
-      year: hasYear ? 'numeric' : undefined, timeZoneName: isFull ? 'short' : undefined,
-    }));
-  }
-  for (const number of within.querySelectorAll('data')) {
+  element.translate = false;
+  if (element instanceof HTMLDataElement) {
     // Small numbers are not marked, so all keep their digits. A string is formatted without rounding.
-    const options = { minimumFractionDigits: number.value.split('.')[1]?.length ?? 0 };
-    write(number, new Intl.NumberFormat(locale, options).format(/** @type {any} */ (number.value)));
+    const options = { minimumFractionDigits: element.value.split('.')[1]?.length ?? 0 };
+    element.textContent = new Intl.NumberFormat(locale, options).format(/** @type {any} */ (element.value));
+    return;
   }
+  const [moment, isFull] = [new Date(element.dateTime), 'full' in element.dataset];
+  const hasYear = isFull || moment.getFullYear() !== new Date().getFullYear();
+  element.dir = 'auto';
+  element.textContent = moment.toLocaleString(locale, element.dateTime.includes('T') ? {
+    weekday: 'long', day: 'numeric', month: 'long', hour: 'numeric', minute: '2-digit',
+    year: hasYear ? 'numeric' : undefined, timeZoneName: isFull ? 'short' : undefined,
+  } : { dateStyle: 'long', timeZone: 'UTC' });
 }

@@ -1,5 +1,6 @@
 // Helps an owner to choose a colour, and turns any picture into a logo that the ledger accepts.
 
+import { enhance } from './patching.js';
 import { showState } from './reading.js';
 import { shownProblems } from './refusals.js';
 
@@ -62,7 +63,10 @@ function enableColour(swatch) {
   showColour();
   swatch.hidden = false;
   colour.addEventListener('input', showColour);
-  swatch.addEventListener('input', () => { colour.value = swatch.value; });
+  swatch.addEventListener('input', () => {
+    colour.value = swatch.value;
+    colour.dispatchEvent(new Event('input', { bubbles: true }));
+  });
   new MutationObserver(() => {
     darker.value = shownProblems.get(refusal)?.arguments?.colour ?? '';
     darker.hidden = !darker.value;
@@ -71,5 +75,5 @@ function enableColour(swatch) {
   darker.addEventListener('click', () => { colour.value = darker.value; });
 }
 
-document.querySelectorAll('input[type=file]').forEach((chooser) => enableLogo(/** @type {HTMLInputElement} */ (chooser)));
-document.querySelectorAll('input[type=color]').forEach((swatch) => enableColour(/** @type {HTMLInputElement} */ (swatch)));
+enhance('input[type=file]', enableLogo);
+enhance('input[type=color]', enableColour);

@@ -1,47 +1,42 @@
 // Signs the acts of a meeting, and the proposals that its pages have written, as pages/meetings/form.rs describes.
 
 import { parseExactly } from './keys/digits.js';
+import { enhance } from './patching.js';
 import { showState } from './reading.js';
-import { signingClient, untilAnswered } from './sending.js';
-
-/** @typedef {import('../../../../clients/js/base.js').BaseClient} BaseClient */
+import { sendSigned } from './sending.js';
 
 /**
- * @param {HTMLFormElement} form
- * @param {BaseClient} client
+ * Returns the name of a form's act, and its members.
+ * @param {FormData} data
+ * @returns {[string, Record<string, any>]}
  */
-function sendAct(form, client) {
-  const data = new FormData(form);
-  const [[name = '', { meeting, ...members }] = ['', {}]] = Object.entries(JSON.parse(String(data.get('signs'))));
+function actOf(data) {
+  const [[name = '', members] = ['', {}]] = Object.entries(JSON.parse(String(data.get('signs') ?? '{}')));
   for (const [member, value] of Object.entries(members)) {
     if (Array.isArray(value) && !value.length) {
       members[member] = data.getAll(member);
-    } else if (value === null) {
-      members[member] = data.getAll(member).join('\n').trim() || null;
+    } else if (value === null || value === '') {
+      members[member] = data.getAll(member).join('\n').trim() || value;
     }
   }
-  return client.act(name, (form.dataset.route ?? '').replace('{id}', meeting), members, meeting ? { meeting } : {});
+  return [name, members];
 }
 
 /** @param {HTMLFormElement} form */
 function enableSigning(form) {
   // The cluster creates a proposal only once, however often it is sent with this name.
   const name = crypto.randomUUID();
-  let isSending = false;
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
-    const client = await signingClient();
-    if (!client || isSending) {
-      showState(form, client ? 'sending' : 'no-key');
+    const data = new FormData(form);
+    const [text, [act, { meeting, ...members }]] = [data.get('document'), actOf(data)];
+    if (Object.values(members).includes('')) {
+      showState(form, 'incomplete');
       return;
     }
-    isSending = true;
-    showState(form, 'sending');
-    const text = new FormData(form).get('document');
-    const answer = await untilAnswered(form, client, () => (
-      text ? client.propose(parseExactly(String(text)), { name, exact: true }) : sendAct(form, client)
-    ));
-    isSending = false;
+    const answer = await sendSigned(form, (client) => (text
+      ? client.propose(parseExactly(String(text)), { name, exact: true })
+      : client.act(act, (form.dataset.route ?? '').replace('{id}', meeting), members, meeting ? { meeting } : {})));
     if (answer !== undefined) {
       const made = text ? `/${answer.proposal_id ?? answer}` : `/meetings/${answer?.meeting_id}`;
       location.replace(form.dataset.next || made);
@@ -49,7 +44,7 @@ function enableSigning(form) {
   });
 }
 
-document.querySelectorAll('form[data-next]').forEach((form) => enableSigning(/** @type {HTMLFormElement} */ (form)));
+enhance('form[data-next]', enableSigning);
 
 // The node does not know the reader's time zone, so each time is also sent as an instant.
 for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('[type=datetime-local]'))) {

@@ -1,15 +1,13 @@
 // Verifies the certificate of a decision in the browser.
 
 import { BaseClient } from '../../../../clients/js/base.js';
-import { Inconclusive, Invalid, Refused, Undecided } from '../../../../clients/js/errors.js';
+import { Inconclusive, Invalid } from '../../../../clients/js/errors.js';
 import { readIdentity } from './keys/identity.js';
 import { fetchWithPass } from './keys/pass.js';
+import { enhance } from './patching.js';
 import { showState } from './reading.js';
-import { askForGenesis, pause } from './requests.js';
+import { askForGenesis } from './requests.js';
 import { differences } from './shown.js';
-
-// While a result has no certificate, the page waits for it again after this time.
-const WAIT_AGAIN_MS = 5_000;
 
 /**
  * Returns whether the page has the seats, the winners and the tie of a certified result.
@@ -35,11 +33,6 @@ async function verifyShown(proof) {
   const genesis = identity?.genesis ?? await (await askForGenesis()).text();
   const client = new BaseClient(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
   const decision = await client.wait(proof.dataset.proof ?? '', 20);
-  // The certificate has ended the hiding of the answers, so the page can name the winners now.
-  if ('withheld' in proof.dataset && decision.result) {
-    location.reload();
-    return 'checking';
-  }
   const { statement, document: text } = decision;
   const { title = '', description = '' } = text ?? {};
   const different = differences(document, /** @type {any} */ ({ document: { title, description }, terms: {} }));
@@ -61,16 +54,13 @@ async function prove(proof) {
   try {
     show(await verifyShown(proof));
   } catch (error) {
-    if (error instanceof Undecided || (error instanceof Refused && error.code === 'not_certified')) {
-      show('not-certified');
-      pause(WAIT_AGAIN_MS).then(() => prove(proof));
-    } else if (error instanceof Inconclusive) {
-      show('unknown-signers');
-    } else {
-      console.error(error);
-      show(error instanceof Invalid ? 'wrong' : 'unverified');
+    console.error(error);
+    const state = (error instanceof Inconclusive && 'unknown-signers') || (error instanceof Invalid && 'wrong');
+    show(state || 'unverified');
+    if (!state) {
+      document.addEventListener('refreshed', () => proof.isConnected && prove(proof), { once: true });
     }
   }
 }
 
-document.querySelectorAll('[data-proof]').forEach((proof) => prove(/** @type {HTMLElement} */ (proof)));
+enhance('[data-proof][data-certified]', prove);

@@ -2,10 +2,24 @@
 
 import { parseExactly } from './keys/digits.js';
 import { showState } from './reading.js';
-import { signingClient, untilAnswered } from './sending.js';
+import { Outdated, sendSigned } from './sending.js';
 import { showsSettings } from './settings.js';
 import { differences } from './shown.js';
 import { fetchForDraft } from './submitting.js';
+
+/**
+ * Returns the name under which a draft is submitted, which changes after each refusal. Fails if the draft has changed since
+ * the page was made.
+ * @type {(client: import('../../../../clients/js/base.js').BaseClient, id: string, checked: DOMStringMap) => Promise<string>}
+ */
+async function submissionName(client, id, { version = '', settings }) {
+  const draft = await client.get(`/drafts/${id}?${new URLSearchParams({ after: version })}`);
+  const hasChanged = Object.values(draft.changes ?? {}).some((splices) => splices.length) || `${draft.method ?? ''} ${draft.period_s ?? 0}` !== settings;
+  if (hasChanged && !draft.submission) {
+    throw new Outdated();
+  }
+  return draft.submission_id;
+}
 
 /**
  * @param {HTMLFormElement} form
@@ -22,16 +36,9 @@ function enableProposing(form, button) {
       return;
     }
     const draft = text.metadata?.draft?.id;
-    const client = await signingClient(draft && fetchForDraft(draft, button.dataset.version ?? ''));
-    if (!client) {
-      showState(form, 'no-key');
-      return;
-    }
-    showState(form, 'sending');
-    const id = await untilAnswered(form, client, async () => (
-      // A draft has its own name for this, which changes after each refusal.
-      client.propose(parseExactly(button.value), { name: draft ? (await client.get(`/drafts/${draft}`)).submission_id : name, exact: true })
-    ));
+    const id = await sendSigned(form, async (client) => (
+      client.propose(parseExactly(button.value), { name: draft ? await submissionName(client, draft, button.dataset) : name, exact: true })
+    ), draft && fetchForDraft(draft, button.dataset.version ?? ''));
     if (id) {
       location.replace(`/${id.proposal_id ?? id}`);
     }

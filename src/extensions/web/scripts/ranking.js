@@ -24,9 +24,10 @@ export function rankingOf(form) {
 /**
  * Lets the voter rank the options of a form. `changed` runs after each change.
  * @param {HTMLFormElement} form
+ * @param {(string | string[])[]} ranking the ranks with which the form begins
  * @param {() => void} changed
  */
-export function enableRanking(form, changed) {
+export function enableRanking(form, ranking, changed) {
   const [mine, rest] = form.querySelectorAll('.ranks');
   if (!mine || !rest) {
     return;
@@ -52,7 +53,6 @@ export function enableRanking(form, changed) {
       button('down').disabled = place === ranked.length - 1;
       row.querySelector('.tie')?.toggleAttribute('hidden', place < 1);
     }
-    changed();
   };
   form.addEventListener('click', ({ target }) => {
     const button = /** @type {HTMLElement | null} */ (/** @type {Element} */ (target).closest('[data-move]'));
@@ -64,6 +64,7 @@ export function enableRanking(form, changed) {
     const move = button.dataset.move ?? '';
     moves[move]?.(row);
     refresh();
+    changed();
     // The focus stays on the row that was moved, or goes to where the next option is chosen.
     const next = ['add', 'out'].includes(move) && beside ? beside : row;
     const usable = (/** @type {Element} */ within) => (
@@ -77,5 +78,13 @@ export function enableRanking(form, changed) {
       status.textContent = say('language-labelled', { label: name(row), value: place ?? '–' });
     }
   });
+  mine.addEventListener('change', changed);
+  for (const rank of ranking) {
+    [rank].flat().forEach((id, place) => {
+      const row = rest.querySelector(`[data-option="${CSS.escape(id)}"]`);
+      Object.assign(row?.querySelector('[data-tie]') ?? {}, { checked: place > 0 });
+      mine.append(row ?? '');
+    });
+  }
   refresh();
 }

@@ -3,11 +3,13 @@
 import { BaseClient } from '../../../../clients/js/base.js';
 import { Mismatch, Refused, Unanswered, Unserved } from '../../../../clients/js/errors.js';
 import { Key } from '../../../../clients/js/signing.js';
+import { refresh } from './following.js';
 import { readerIdentity } from './keys/identity.js';
 import { fetchWithPass } from './keys/pass.js';
 import { showState } from './reading.js';
 import { fillRefusal } from './refusals.js';
 import { pause } from './requests.js';
+import { forgetTyped } from './typed.js';
 
 // While no node answers, the request is sent again after this time.
 const SEND_AGAIN_MS = 3_000;
@@ -40,19 +42,30 @@ function withNames(form, { detail, problem }) {
   };
 }
 
+/** Stops a request because the page has changed. */
+export class Outdated extends Error {}
+
+/**
+ * A form that replaces something must still show what it replaces.
+ * @param {HTMLFormElement} form
+ */
+async function checkIsCurrent(form) {
+  const outdated = await refresh();
+  if (!outdated) throw new Unserved({});
+  if (outdated.has(form)) throw new Outdated();
+}
+
 /**
  * Repeats a request until a node has answered. Returns the answer, or shows in the form why there is none.
- * @param {HTMLFormElement} form
- * @param {BaseClient} client
- * @param {() => Promise<any>} send
- * @returns {Promise<any>}
+ * @type {(form: HTMLFormElement, client: BaseClient, send: () => Promise<any>, signal: AbortSignal) => Promise<any>}
  */
-export async function untilAnswered(form, client, send) {
+async function untilAnswered(form, client, send, signal) {
   let attempt = send;
-  for (;;) {
+  while (!signal.aborted) {
     try {
       return await attempt();
     } catch (error) {
+      if (signal.aborted) break;
       if (error instanceof Unanswered) {
         // The request may have taken effect, so exactly the same bytes are sent again.
         const { request } = error;
@@ -62,12 +75,55 @@ export async function untilAnswered(form, client, send) {
         if (error instanceof Refused) {
           await fillRefusal(form, withNames(form, error));
         }
-        const state = error instanceof Refused ? 'refused' : 'failed';
-        showState(form, error instanceof Mismatch ? 'different' : state);
-        return undefined;
+        const states = { refused: Refused, different: Mismatch, changed: Outdated };
+        showState(form, Object.entries(states).find(([, kind]) => error instanceof kind)?.[0] ?? 'failed');
+        break;
       }
       showState(form, 'waiting');
       await pause(SEND_AGAIN_MS);
     }
   }
+  return undefined;
+}
+
+/**
+ * Signs and sends what a form shows. The form is locked meanwhile, so it cannot show anything else, and it stays locked
+ * once a node has accepted it. Returns the answer, or `undefined` if the form says why there is none.
+ * @param {HTMLFormElement} form
+ * @param {(client: BaseClient) => Promise<any>} send must not read the form, whose fields are disabled by then
+ */
+export async function sendSigned(form, send, fetch = fetchWithPass) {
+  const controls = /** @type {HTMLButtonElement[]} */ ([...form.querySelectorAll(':is(button, input, select, textarea):enabled:not([data-withdraws])')]);
+  const [focused, stop] = [/** @type {HTMLElement | null} */ (document.activeElement), new AbortController()];
+  /** @param {boolean} isLocked */
+  const lock = (isLocked) => {
+    form.ariaBusy = isLocked ? 'true' : null;
+    controls.forEach((control) => { control.disabled = isLocked; });
+  };
+  lock(true);
+  const withdrawn = new Promise((resolve) => {
+    Object.assign(form.querySelector('[data-withdraws]') ?? {}, {
+      onclick: () => {
+        stop.abort();
+        showState(form, 'withdrawn');
+        resolve(undefined);
+      },
+    });
+  });
+  const client = await signingClient(async (url, request) => {
+    stop.signal.throwIfAborted();
+    return fetch(url, request);
+  });
+  showState(form, client ? 'sending' : 'no-key');
+  const answer = client && await Promise.race([withdrawn, untilAnswered(form, client, async () => {
+    if ('saves' in form.dataset) await checkIsCurrent(form);
+    return send(client);
+  }, stop.signal)]);
+  if (answer === undefined) {
+    lock(false);
+    if (document.activeElement === document.body) focused?.focus();
+  } else {
+    forgetTyped(form);
+  }
+  return answer;
 }

@@ -1,8 +1,9 @@
 // Offers a message about an open vote, which members can paste into their own chat or mail.
 
 import { say } from './messages.js';
+import { enhance } from './patching.js';
 
-for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-share]'))) {
+enhance('[data-share]', (/** @type {HTMLElement} */ part) => {
   /** @param {string} selector */
   const within = (selector) => /** @type {HTMLElement} */ (part.querySelector(selector));
   part.hidden = false;
@@ -19,4 +20,4 @@ for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelecto
       getSelection()?.selectAllChildren(within('.words'));
     }
   };
-}
+});

@@ -34,20 +34,22 @@ async function inUnsent(mode, act) {
 export class UnsentStore {
   #prefix;
 
-  #name;
+  #name = '';
 
   /** @param {string} purpose tells the stores of one page apart */
   constructor(purpose) {
     this.#prefix = `${document.documentElement.dataset.reader} ${location.pathname} ${purpose} `;
-    this.#name = this.#prefix + crypto.randomUUID();
-    navigator.locks.request(this.#name, () => new Promise(() => {}));
   }
 
   /**
    * Replaces this tab's record, or deletes it for `undefined`.
    * @param {unknown} record
    */
-  keep(record) {
+  async keep(record) {
+    if (!this.#name) {
+      this.#name = this.#prefix + crypto.randomUUID();
+      navigator.locks.request(this.#name, () => new Promise(() => {}));
+    }
     return inUnsent('readwrite', (records) => (record ? records.put(record, this.#name) : records.delete(this.#name)));
   }
 

@@ -4,10 +4,13 @@ import { Mismatch } from '../../../../clients/js/errors.js';
 import { Challenge } from './keys/challenge.js';
 import { figure } from './locale.js';
 import { say } from './messages.js';
+import { enhance } from './patching.js';
 import { enableRanking, rankingOf } from './ranking.js';
 import { showState } from './reading.js';
-import { signingClient, untilAnswered } from './sending.js';
+import { rememberBallot } from './restored.js';
+import { sendSigned, signingClient } from './sending.js';
 import { differences } from './shown.js';
+import { forgetTyped, keepValue, keptValue } from './typed.js';
 
 /** @typedef {import('../../../../clients/js/base.js').Answer} Answer */
 /** @typedef {import('../../../../clients/js/base.js').BaseClient} BaseClient */
@@ -60,7 +63,7 @@ const credits = (form) => (
  * Shows what the voter is about to sign, and sums.
  * @param {HTMLFormElement} form
  */
-function summarise(form) {
+function summarise(form, chosen = answerOf(form)) {
   const label = (/** @type {string} */ id) => (
     form.querySelector(`[data-signed="${CSS.escape(`option.${id}`)}"], [data-side="${CSS.escape(id)}"]`)?.textContent ?? id
   );
@@ -88,7 +91,7 @@ function summarise(form) {
       output.textContent = typeof value === 'number' ? figure(value) : value;
     }
   };
-  fill('answer', written(answerOf(form)));
+  fill('answer', written(chosen));
   fill('chosen', chosenCount(form));
   const spent = credits(form).reduce((sum, [, count]) => sum + count, 0);
   fill('credits-left', Number(form.dataset.credits) - spent);
@@ -128,17 +131,12 @@ const challengeFor = (form) => new Challenge(form, async () => {
  * @param {Challenge} [challenge] holds the encrypted answer in a secret vote
  */
 async function cast(form, answer, challenge) {
-  const client = await signingClient();
-  if (!client) {
-    showState(form, 'no-key');
-    return false;
-  }
   const data = new FormData(form);
   const reason = data.get('reason')?.toString().trim() || undefined;
   const confidence = data.has('confidence') ? Number(data.get('confidence')) / 100 : undefined;
   /** @type {import('./keys/challenge.js').Prepared | undefined} */
   let ballot;
-  const receipt = await untilAnswered(form, client, async () => {
+  const vote = await sendSigned(form, async (client) => {
     if (!challenge) {
       return client.vote(await readShown(form, client), answer, { reason, confidence });
     }
@@ -146,50 +144,46 @@ async function cast(form, answer, challenge) {
     ballot ??= await challenge.take(answer);
     return client.voteEncrypted(ballot.proposal, ballot.encrypted);
   });
-  const { meeting, arrives } = form.dataset;
-  if (receipt !== undefined && arrives) {
-    // The ballot counts without this. If it fails, the meeting's page asks the voter to sign in.
-    await client.act('attend', `/meetings/${meeting}/attendance`, { leave: false }, { meeting }).catch(console.error);
+  if (vote === undefined) {
+    return false;
   }
-  return receipt !== undefined;
+  const { proposal = '', meeting, arrives } = form.dataset;
+  const title = document.querySelector('[data-signed="document.title"]')?.textContent ?? proposal;
+  await rememberBallot(proposal, title, vote.vote_id ?? vote).catch(console.error);
+  if (arrives) {
+    // The ballot counts without this. If it fails, the meeting's page asks the voter to sign in.
+    const client = await signingClient();
+    await client?.act('attend', `/meetings/${meeting}/attendance`, { leave: false }, { meeting }).catch(console.error);
+  }
+  return true;
 }
 
-/** The id of the vote that the page shows as recorded. Empty if there is none. */
-const recordedVote = () => document.getElementById('recorded')?.dataset.vote ?? '';
-
 /**
- * Says so if the voter has loaded the page again before the vote arrived. The browser's history remembers which vote was
- * recorded when the sending began, and the reason that the voter has typed.
+ * Says so if the voter has loaded the page again before the vote arrived.
  * @param {HTMLFormElement} form
  */
 function showIfUnsent(form) {
-  const warning = /** @type {HTMLElement | null} */ (form.querySelector('[data-unsent]'));
-  const { replaces, reason } = history.state ?? {};
-  const field = form.querySelector('textarea');
-  if (field && reason && [undefined, recordedVote()].includes(replaces)) {
-    field.value = reason;
-    field.closest('details')?.setAttribute('open', '');
-  }
-  if (warning && replaces === recordedVote()) {
+  const [replaces, warning] = [keptValue('replaces'), /** @type {HTMLElement} */ (form.querySelector('[data-unsent]'))];
+  if (replaces === form.dataset.vote) {
     warning.hidden = false;
     form.closest('details')?.setAttribute('open', '');
     warning.focus();
+  } else if (typeof replaces === 'string') {
+    forgetTyped(form);
   }
 }
 
 /** @param {HTMLFormElement} form */
 function enableVoting(form) {
-  let isUnsent = false;
   const challenge = form.querySelector('[data-challenge]') ? challengeFor(form) : undefined;
-  // While an encrypted ballot is sent, its answer and its code must stay as they are.
-  const locked = challenge ? 'button, fieldset' : 'button[type=submit]';
-  const controls = /** @type {NodeListOf<HTMLButtonElement | HTMLFieldSetElement>} */ (form.querySelectorAll(locked));
   const changed = () => {
-    isUnsent = answerOf(form) !== undefined;
     summarise(form);
     challenge?.prepare(isOverLimit(form) ? undefined : answerOf(form));
   };
-  enableRanking(form, changed);
+  enableRanking(form, keptValue('ranking') ?? JSON.parse(form.dataset.ranking ?? '[]'), () => {
+    keepValue(form, 'ranking', challenge ? undefined : rankingOf(form));
+    changed();
+  });
   form.addEventListener('input', () => {
     if ('abstains' in form.dataset) {
       delete form.dataset.abstains;
@@ -201,7 +195,7 @@ function enableVoting(form) {
     changed();
   });
   // Asks before the voter leaves a ballot that is not sent.
-  addEventListener('beforeunload', (event) => { if (isUnsent) event.preventDefault(); });
+  addEventListener('beforeunload', (event) => { if (form.isConnected && 'typed' in form.dataset && answerOf(form)) event.preventDefault(); });
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
     const pressed = /** @type {HTMLButtonElement | null} */ (event.submitter);
@@ -227,27 +221,22 @@ function enableVoting(form) {
       showState(form, 'too-many-credits');
       return;
     }
-    controls.forEach((control) => { control.disabled = true; });
-    showState(form, 'sending');
+    summarise(form, answer);
     form.querySelector('[data-unsent]')?.setAttribute('hidden', '');
-    history.replaceState({ replaces: recordedVote(), reason: form.querySelector('textarea')?.value }, '');
-    const isRecorded = await cast(form, answer, challenge);
-    controls.forEach((control) => { control.disabled = false; });
-    isUnsent &&= !isRecorded;
-    if (isRecorded && form.dataset.meeting) {
+    keepValue(form, 'replaces', form.dataset.vote);
+    if (!await cast(form, answer, challenge)) {
+      keepValue(form, 'replaces', undefined);
+      changed();
+    } else if (form.dataset.meeting) {
       location.replace(`/meetings/${form.dataset.meeting}`);
-    } else if (isRecorded) {
+    } else {
       // The node shows the recorded vote.
       history.replaceState(null, '', '#recorded');
       location.reload();
-    } else {
-      history.replaceState({ reason: history.state.reason }, '');
-      challenge?.prepare(answerOf(form));
     }
   });
   changed();
-  isUnsent = false;
   showIfUnsent(form);
 }
 
-document.querySelectorAll('form[data-ballot]').forEach((form) => enableVoting(/** @type {HTMLFormElement} */ (form)));
+enhance('form[data-ballot]', enableVoting);

@@ -62,9 +62,22 @@ pub struct CoreRecord {
     /// True if the cluster was restored from a snapshot, and no entry has recorded that yet.
     #[serde(skip)]
     pub awaits_incarnation: bool,
+    #[serde(skip)]
+    pub last_restore: Option<RestoreTimes>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RestoreTimes {
+    pub at: LedgerTime,
+    /// The time of the last entry in the backup.
+    pub returned_to: LedgerTime,
 }
 
 impl CoreRecord {
+    pub(crate) const fn record_restore(&mut self, at: LedgerTime, returned_to: LedgerTime) {
+        self.last_restore = Some(RestoreTimes { at, returned_to });
+    }
+
     /// Returns the number of closings without a certificate. The committee certifies closings from `certified_from` on.
     pub fn uncertified(&self, certified_from: Ordinal) -> u64 {
         Ordinal(self.closings).next().0.saturating_sub(certified_from.0).saturating_sub(self.certified)
@@ -80,6 +93,8 @@ enum StoredCore<C> {
     V3(C, Level, LedgerTime, u32, u64, NewerCoreFields),
     /// Like `V3`, while the tables await their incarnation.
     V4(C, Level, LedgerTime, u32, u64, NewerCoreFields),
+    /// Like `V3`, after a restore at level 10 or later.
+    V5(C, Level, LedgerTime, u32, u64, NewerCoreFields, RestoreTimes),
 }
 
 /// The fields that level 2 does not have.
@@ -111,6 +126,7 @@ impl CoreRecord {
             self.proposals_restored = last;
         }
         self.awaits_incarnation = self.level.marks_restored_tables();
+        self.last_restore = None;
         last
     }
 }
@@ -129,6 +145,9 @@ impl Record for CoreRecord {
         let stored = match self.level {
             level if !level.stores_its_number() => StoredCore::V1(self),
             level if self.awaits_incarnation => StoredCore::V4(self, level, corrected_at, spaces, restored, later),
+            level if let Some(times) = self.last_restore => {
+                StoredCore::V5(self, level, corrected_at, spaces, restored, later, times)
+            }
             level if later == NewerCoreFields::default() => StoredCore::V2(self, level, corrected_at, spaces, restored),
             level => StoredCore::V3(self, level, corrected_at, spaces, restored, later),
         };
@@ -138,13 +157,15 @@ impl Record for CoreRecord {
     fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
         let stored = codec::decode(bytes, Self::NAME)?;
         let awaits_incarnation = matches!(stored, StoredCore::V4(..));
+        let last_restore = if let StoredCore::V5(.., times) = stored { Some(times) } else { None };
         Ok(match stored {
             StoredCore::V1(core) => core,
             StoredCore::V2(core, level, corrected_at, spaces, proposals_restored) => {
                 Self { level, corrected_at, spaces, proposals_restored, ..core }
             }
             StoredCore::V3(core, level, corrected_at, spaces, proposals_restored, later)
-            | StoredCore::V4(core, level, corrected_at, spaces, proposals_restored, later) => Self {
+            | StoredCore::V4(core, level, corrected_at, spaces, proposals_restored, later)
+            | StoredCore::V5(core, level, corrected_at, spaces, proposals_restored, later, _) => Self {
                 level,
                 corrected_at,
                 spaces,
@@ -153,6 +174,7 @@ impl Record for CoreRecord {
                 spaces_renamed: later.spaces_renamed,
                 is_restored: later.is_restored,
                 awaits_incarnation,
+                last_restore,
                 ..core
             },
         })

@@ -121,11 +121,48 @@ fn two_officers_sign_the_newest_draft_of_the_minutes() {
     refuses(&room, 9, acts::Attend { meeting, leave: false }, &Over);
     room.act(CHAIR, first.clone()).unwrap();
 
-    let second = signing(room.draft("Second"));
+    let (replaces, notes) = (Some(first.digest), Some("Second".to_owned()));
+    room.act(SECRETARY, acts::ReviseMinutes { meeting, salt: Digest::ZERO, replaces, signed: true, notes }).unwrap();
+    let second = signing(room.record().meeting.minutes.unwrap());
     refuses(&room, SECRETARY, first, &OtherDraft);
     refuses(&room, 4, second.clone(), &KeepMinutes);
     room.act(SECRETARY, second.clone()).unwrap();
     refuses(&room, SECRETARY, second.clone(), &MinutesSigned);
     room.act(DEPUTY, second).unwrap();
     refuses(&room, CHAIR, drafting(), &MinutesSigned);
+}
+
+#[test]
+fn no_save_of_the_minutes_replaces_what_its_writer_has_not_seen() {
+    let (mut room, _) = running(&json!({}));
+    let (meeting, salt) = (room.id, Digest::ZERO);
+    let revising = |replaces, signed| acts::ReviseMinutes { meeting, salt, replaces, signed, notes: None };
+    let unnamed = || acts::DraftMinutes { meeting, salt, notes: None };
+    let first = room.draft("First").digest;
+    refuses(&room, CHAIR, revising(None, false), &OtherDraft);
+    refuses(&room, CHAIR, unnamed(), &OtherDraft);
+
+    let digest = room.draft("Corrected by its writer").digest;
+    refuses(&room, CHAIR, revising(Some(first), false), &OtherDraft);
+    room.act(SECRETARY, acts::SignMinutes { meeting, digest }).unwrap();
+    refuses(&room, CHAIR, revising(Some(digest), false), &OtherDraft);
+    refuses(&room, SECRETARY, unnamed(), &OtherDraft);
+    room.act(CHAIR, revising(Some(digest), true)).unwrap();
+}
+
+#[test]
+fn an_owner_ends_a_meeting_only_if_nobody_can_chair_it() {
+    let (mut room, _) = running(&json!({}));
+    let ending = acts::EndMeeting { meeting: room.id };
+    let grant = |room: &mut Room, n: u32, role| {
+        let granting = acts::GrantRole { agent: format!("a{n}").parse().unwrap(), role };
+        room.world.admin(Command::Act(granting.into())).unwrap();
+    };
+    grant(&mut room, 4, Role::Owner);
+    grant(&mut room, CHAIR, Role::Reader);
+    refuses(&room, 4, ending.clone(), &Preside);
+    grant(&mut room, DEPUTY, Role::Reader);
+    refuses(&room, 5, ending.clone(), &Preside);
+    room.act(4, ending).unwrap();
+    assert!(room.record().meeting.ended_at.is_some());
 }

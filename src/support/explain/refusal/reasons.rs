@@ -163,6 +163,7 @@ reasons! {
     // Drafts and comments.
     draft_not_found() => t!("refusal-draft-not-found"),
     draft_deleted() => t!("refusal-draft-deleted"),
+    key_unknown_after_restore(returned_to: time, at: time) => t!("refusal-key-unknown-after-restore", returned_to, at),
     draft_forbidden() => t!("refusal-draft-forbidden"),
     draft_too_large(found: number, max: number) => t!("refusal-draft-too-large", found, max),
     draft_full(max: number) => t!("refusal-draft-full", max),

@@ -151,8 +151,6 @@ appeal-until = حتى { $until }
 
 approval-succeeded = نجح
 approval-failed = أخفق
-approval-request-takes-no = لم يعد هذا الطلب يقبل إجابات.
-approval-see-proof = عرض الإثبات
 approval-approvals-far = الاعتمادات حتى الآن: { $approved } من { $need }.
 approval-waits-answers = ينتظر الإجابات
 approval-approved-being-checked = معتمد، وقيد الفحص
@@ -252,6 +250,8 @@ ballot-you-only-credit = لديك { $credits ->
    *[other] { $credits } نقطة
   } فقط. استرجع بعض ما وزّعته.
 ballot-not-sent-yet = لم يُرسل بعد.
+ballot-choose-again = الاختيار من جديد
+ballot-first-may-have-arrived = ربما وصلت إجابتك الأولى. إن وصلت فهي تُحتسب حتى ترسل غيرها، أو نهائيًا إذا كانت الأصوات نهائية.
 ballot-press-vote-abstain = اضغط «تصويت» لتسجيل امتناعك.
 ballot-vote-button = تصويت
 ballot-you = هل توافق؟
@@ -297,6 +297,7 @@ check-why = السبب
 check-costs = بتكلفة
 check-budget = الميزانية
 check-change = تغيير
+check-draft-has-changed = تغيّرت المسودة. راجعها من جديد.
 check-what-you-sign = ما ستوقّع عليه
 check-show-word-word = عرضه حرفيًا
 check-never-opens = لا يمكن للاجتماع التصويت على هذا: ليس في الدعوة، فيجب أن يدوم تصويته { $duration }، والاجتماع ينتهي قبل ذلك.
@@ -615,6 +616,8 @@ draft-draft-deleted = حُذفت هذه المسودة
 draft-owner-manager-deleted-expired = حذفها صاحبها أو أحد المديرين، أو انتهت مدتها.
 draft-see-all-drafts = عرض كل المسودات
 draft-choose-editors = اختيار المحررين
+draft-owner-cannot-submit = لم يعد بإمكان { $owner } تقديم هذه المسودة.
+draft-take-over = تولّي المسودة
 draft-back = العودة إلى { $title }
 draft-editors-change-text = يغيّر المحررون النص، ويقبلون اقتراحات التغيير أو يرفضونها. أنت وحدك من يستطيع تقديم المسودة. وستُذكر أسماؤهم في المقترح.
 draft-save-editors = حفظ المحررين
@@ -687,7 +690,7 @@ draft-start-draft = بدء مسودة
 draft-there-no-drafts-yet = لا مسودات بعد.
 draft-being-written = قيد الكتابة
 draft-text-yours-only-device = نصك هذا موجود على هذا الجهاز فقط
-draft-could-not-saved = تعذّر حفظه في المسودة. انسخ منه ما تحتاج إليه.
+draft-could-not-saved = تعذّر حفظه. انسخ ما زلت تحتاج إليه.
 draft-remove-from-device = إزالته من هذا الجهاز
 
 ## effect
@@ -851,6 +854,7 @@ home-until = حتى { $until }
 home-see-all-open-votes = عرض كل التصويتات المفتوحة
 home-meetings = الاجتماعات
 home-you-voted = ما صوّتَّ عليه
+home-ballots-lost = أضاعت الاستعادة أصواتك على هذه المقترحات
 home-you-can-read = يمكنك قراءة هذه، لكن القرار فيها لغيرك.
 home-decided-lately = قرارات حديثة
 home-propose-something = تقديم مقترح
@@ -1011,6 +1015,7 @@ keys-i-saved-code = حفظتُ الرمز
 keys-after-code-never = بعد ذلك لن يُعرض الرمز أبدًا.
 keys-clock-device-wrong = ساعة هذا الجهاز غير مضبوطة، فلا يمكنك تسجيل الدخول. فعّل الضبط التلقائي للتاريخ والوقت، وأعد تحميل هذه الصفحة.
 keys-key-browser-does = لم يعد المفتاح الذي في هذا المتصفح يعمل. ربما أُبطل. انتقل إلى <a>مفاتيحك</a>.
+keys-key-lost-in-restore = استُعيدت المنظومة إلى وقت يسبق حصول هذا المتصفح على مفتاحه. افتح دعوتك من جديد أو اطلب دعوة جديدة.
 keys-you-no-longer = لم تعد عضوًا. للعودة، اطلب دعوة جديدة.
 keys-browser-your-key = مفتاحك في هذا المتصفح، لكن تعذّر تسجيل الدخول لأن الخادم لا يستجيب.
 keys-your-key-does = مفتاحك لا يعمل بعد.
@@ -1222,13 +1227,12 @@ letter-you-can-vote-until = يمكنك التصويت حتى { $until }.
 
 ## live
 
-live-something-changed = طرأ تغيير.
 live-show-what-new = عرض الجديد
 live-news-about-page = مستجدات هذه الصفحة
 live-page-may-out-date = قد لا تكون هذه الصفحة محدَّثة.
 live-you-offline-server = أنت غير متصل، أو الخادم لا يستجيب. ستُعاد المحاولة تلقائيًا.
 live-page-out-date = هذه الصفحة غير محدَّثة.
-live-load-again = إعادة التحميل
+live-restored = <b>استُعيدت المنظومة من نسخة احتياطية</b> في { $at }. وقد عادت إلى { $time }، وضاع ما جرى بين هذين الوقتين.
 
 ## look
 
@@ -1373,6 +1377,7 @@ meeting-write-hours-whole-number = اكتب الساعات عددًا صحيحً
 meeting-meeting-can-take = يجوز أن يستغرق الاجتماع من ساعة إلى 24 ساعة.
 meeting-choose-chair = اختر رئيس الاجتماع.
 meeting-choose-secretary = اختر أمين السر.
+meeting-officers-must-differ = اختر شخصًا مختلفًا لكل منصب.
 meeting-check-meeting = مراجعة الاجتماع
 meeting-deputy-chair = نائب الرئيس
 meeting-place = المكان: { $place }
@@ -1423,8 +1428,6 @@ meeting-member-is-members-are-present-present = { $present ->
   }.
 meeting-present-voted = صوّت من الحاضرين { $voted } من { $present }.
 meeting-voting-ended-ballots = انتهى التصويت. يجري فرز أوراق الاقتراع.
-meeting-meeting-gone = استجدّ شيء في الاجتماع.
-meeting-see-what-new = عرض الجديد
 meeting-from-until-latest = من { $start } حتى { $end } على أبعد تقدير.
 meeting-go-back = رجوع
 meeting-chair-chair = رئيس الاجتماع: { $chair }.
@@ -1503,6 +1506,7 @@ meeting-another-member-can = يستطيع عضو آخر أن يصوّت عنك �
 meeting-you-given-your = وكّلتَ { $holder }. في أي تصويت مفتوح بالفعل، لا يحل محل التوكيل إلا ورقة اقتراعك أنت.
 meeting-withdraw-proxy = سحب التوكيل
 meeting-give-the-proxy = منح التوكيل
+meeting-choose-somebody = اختر شخصًا.
 meeting-meeting-called-off = أُلغي هذا الاجتماع.
 meeting-members-not-been = لم يُخطَر الأعضاء بعد. يضيف أحد المديرين المقترحات، ثم يرسل الإخطار.
 meeting-meeting-over = انتهى هذا الاجتماع.
@@ -1534,6 +1538,7 @@ meeting-next-vote-appears = يظهر التصويت التالي هنا تلقا
 meeting-see-next-vote = لرؤية التصويت التالي، أعد تحميل هذه الصفحة.
 meeting-proxies = التوكيلات
 meeting-votes-you-unless = العضو { $holder } يصوّت عنك ما لم تصوّت بنفسك.
+meeting-holder-cannot-vote = لم يعد بإمكان { $holder } التصويت عنك. صوّت بنفسك أو امنح توكيلك لشخص آخر.
 meeting-not-accepted-your = العضو { $holder } لم يقبل توكيلك بعد، فلا يُحتسب التوكيل.
 meeting-asks-you-vote = العضو { $giver } يطلب أن تصوّت عنه في هذا الاجتماع.
 meeting-accept-proxy = قبول التوكيل
@@ -1557,6 +1562,7 @@ meeting-leave-meeting = مغادرة الاجتماع
 meeting-if-you-go = إن غادرت دون أن تعلن ذلك، احتُسبت حاضرًا.
 meeting-i-leave = سأغادر
 meeting-end-meeting = إنهاء الاجتماع
+meeting-has-no-chair = لم يعد بإمكان أحد رئاسة هذا الاجتماع. يمكن لأحد مالكي المجموعة إنهاؤه.
 meeting-call-meeting-off = إلغاء الاجتماع
 meeting-cannot-undone = لا يمكن التراجع عن ذلك.
 meeting-end-now = إنهاؤه الآن
@@ -1664,6 +1670,12 @@ member-weights-unused = لا تُستخدم الأوزان في التصويتا
 member-weights-in-categories = تُستخدم الأوزان في التصويتات من نوع { $categories } فقط، إلا حين ينفق المصوّتون نقاطًا أو تنص قواعد الاجتماع على ذلك.
 member-you-not-voted = لم تصوّت في هذه التصويتات المفتوحة. يبقى نصابها كما هو.
 member-they-not-voted = لم يصوّت هذا العضو في هذه التصويتات المفتوحة. هذا لا يخفض النصاب، وقد ينتهي التصويت فورًا إن كان لا ينتظر غيره.
+member-this-also-ends = ينتهي بذلك أيضًا:
+member-ends-delegations = التصويت عن { $names }.
+member-ends-office = منصب في الاجتماع { $meeting }. من دون رئيس أو نائب لا يستطيع المالك إلا إنهاءه.
+member-ends-proxies = توكيلات { $names } للاجتماع { $meeting }.
+member-ends-draft = حق تقديم المسودة { $draft }. يمكن لمالك أو مدير أن يتولاها.
+member-ends-invitations = الدعوات التي ما زالت مفتوحة: { $count }.
 member-their-delegate-counts = لا يُحتسب صوت مفوَّضه عنه إلا إذا كان المفوَّض قد صوّت بالفعل.
 member-you-only-owner = أنت المالك الوحيد. من دون مالك لن يستطيع أي عضو منح الأدوار أو إزالة أحد أو مراجعة طعن.
 member-first-open-members = افتح أولًا صفحة <a>الأعضاء</a>، واجعل شخصًا آخر مالكًا.
@@ -1840,6 +1852,7 @@ outcome-approved = مقبول
 outcome-arbiter = لدى المحكِّم
 outcome-stopped-review = أُوقف للمراجعة
 outcome-too-few-voted = لم يصوّت عدد كافٍ
+outcome-too-few-supporters = المؤيدون أقل من اللازم
 outcome-no-decision = لا قرار
 outcome-never-opened = لم يُفتح قط
 outcome-under-appeal = { $words }، قيد الطعن
@@ -1931,6 +1944,7 @@ page-times-utc = الأوقات بالتوقيت العالمي UTC.
 page-times-your-time-zone = الأوقات بتوقيتك المحلي.
 page-served-node = تقدّم هذه الصفحةَ العقدةُ { $node } من { $cluster }.
 page-own-data = لا تصل هذه العقدة إلى قائد، فتعرض ما حفظته فقط.
+page-entries-not-sent = في هذه الصفحة مدخلات لك لم تُرسل بعد.
 
 ## picker
 
@@ -1998,6 +2012,7 @@ proof-your-browser-could = تعذّر على متصفحك فحص التوقيع�
 proof-your-browser-does = لا يعرف متصفحك الخوادم التي وقّعتها. ربما استُبدلت بعد عطل. اسأل من يشغّل { $cluster } عن طريقة فحصها.
 proof-takes-longer-than = يستغرق هذا أطول من المعتاد. تواصل الصفحة الانتظار.
 proof-save-files-count = حفظ الملفات لفرزها بنفسك
+proof-check-with-command = للتحقق منها، احفظ <a>وثيقة التأسيس</a> باسم { $file } ثم شغّل:
 
 ## proposal
 
@@ -2089,6 +2104,7 @@ propose-secret-vote-cannot-repeat = التصويت السري لا يمكن تك
 propose-computer = منطقة هذا الحاسوب
 propose-present = (حاليًا { $needed } من { $electors })
 propose-present-can-vote = عدد من يحق لهم التصويت حاليًا { $size }. أدخل رقمًا من 1 إلى { $size }، أو نسبة مثل 50%.
+propose-too-few-for-secrecy = عدد من يحق لهم التصويت لا يكفي لتصويت سري: { $size }، والمطلوب { $needed }.
 propose-write-how-many-must-vote = اكتب نسبة من يجب أن يصوّتوا، مثل 50% أو 2/3.
 propose-you-can-only = لا يمكنك إلا اشتراط مصوّتين أكثر مما تشترطه القواعد. أدخل عددًا لا يقل عن { $people } أو نسبة لا تقل عن { $percent }%، أو اتركه فارغًا.
 propose-you-can-only-ask = لا يمكنك إلا اشتراط مصوّتين أكثر مما تشترطه القواعد. أدخل نسبة لا تقل عن { $percent }%، أو اتركه فارغًا.
@@ -2405,6 +2421,7 @@ refusal-logo-too-large = الشعار أكبر من المسموح؛ صغّره
 refusal-draft-not-found = لم يعد هذا موجودًا، أو لا يحق لك رؤيته
 refusal-draft-deleted = حُذف هذا
 refusal-draft-forbidden = لا يحق لك إجراء هذا التغيير
+refusal-key-unknown-after-restore = لا تعرف المنظومة هذا المفتاح؛ فقد أضاعت الاستعادة المفاتيح التي أُضيفت بين { $returned_to } و { $at }
 refusal-draft-too-large = هذا أطول من المسموح؛ سيبلغ حجمه { $found ->
     [zero] { $found } بايت
     [one] بايتًا واحدًا
@@ -3269,6 +3286,7 @@ signing-this-was-not-accepted-refusal = لم يُقبل هذا: { $refusal }.
 signing-browser-no-key-yours = ليس في هذا المتصفح مفتاح لك.
 signing-browser-could-not = تعذّر على هذا المتصفح التوقيع. أعد تحميل الصفحة، أو استخدم متصفحًا آخر.
 signing-sending = جارٍ الإرسال …
+signing-has-changed = تغيّر هذا والصفحة مفتوحة. <a>راجعه من جديد.</a>
 signing-page-does-not = لا تعرض هذه الصفحة ما كنت ستوقّعه، لذا لم يُوقَّع شيء. أعد تحميل الصفحة. إن تكررت هذه الرسالة، فأبلغ من يشغّل { $cluster }.
 signing-browser-no-key = ليس في هذا المتصفح مفتاح لك، أو يستخدمه الآن شخص آخر. لم يُوقَّع شيء. راجع صفحة <a>مفاتيحك</a>.
 signing-keep-page-open = أبقِ هذه الصفحة مفتوحة: سيجري الإرسال حالما تستجيب إحدى العقد.
@@ -3432,6 +3450,7 @@ time-day-days-left = ينتهي الوقت بعد { $days ->
 ## turnout
 
 turnout-enough-voted = صوّت عدد كافٍ.
+turnout-quorum-but-supporters = اكتمل النصاب. مدة التصويت قصيرة، لذا قد يسقط إذا بقي عدد المؤيدين دون { $needed }.
 turnout-too-few-voted = لم يصوّت عدد كافٍ.
 turnout-one-more-more = يلزم { $missing ->
     [zero] { $missing } صوت آخر
@@ -3442,7 +3461,6 @@ turnout-one-more-more = يلزم { $missing ->
    *[other] { $missing } صوت آخر
   } لتصح النتيجة.
 turnout-voting-ended = انتهى التصويت.
-turnout-see-result = عرض النتيجة
 turnout-voting-stays-open = يبقى التصويت مفتوحًا حتى موعد انتهائه، لأن من صوّت عنهم مفوَّضوهم ما زال لهم أن يصوّتوا بأنفسهم.
 turnout-voting-stays-open-until = يبقى التصويت مفتوحًا حتى موعد انتهائه، لأن من صوّت عنهم مفوَّضوهم ما زال لهم أن يصوّتوا بأنفسهم: { $awaited }.
 turnout-nobody-sees-count = لا يرى أحد الفرز حتى ينتهي التصويت.

@@ -146,8 +146,6 @@ appeal-until = Bis { $until }
 
 approval-succeeded = Erfolgreich
 approval-failed = Fehlgeschlagen
-approval-request-takes-no = Diese Anfrage nimmt keine Antworten mehr an.
-approval-see-proof = Nachweis ansehen
 approval-approvals-far = Zustimmungen bisher: { $approved } von { $need }.
 approval-waits-answers = Wartet auf Antworten
 approval-approved-being-checked = Freigegeben, wird geprüft
@@ -239,6 +237,8 @@ ballot-you-only-credit = { $credits ->
    *[other] Sie haben nur { $credits } Punkte. Nehmen Sie einige zurück.
   }
 ballot-not-sent-yet = Noch nicht gesendet.
+ballot-choose-again = Neu wählen
+ballot-first-may-have-arrived = Ihre erste Antwort ist vielleicht angekommen. Dann zählt sie, bis Sie eine andere senden, oder endgültig, wenn Stimmen nicht geändert werden können.
 ballot-press-vote-abstain = Drücken Sie „Abstimmen“, um sich zu enthalten.
 ballot-vote-button = Abstimmen
 ballot-you = Sind Sie dafür?
@@ -280,6 +280,7 @@ check-why = Begründung
 check-costs = kostet
 check-budget = Budget
 check-change = Ändern
+check-draft-has-changed = Der Entwurf hat sich geändert. Prüfen Sie ihn erneut.
 check-what-you-sign = Was Sie unterschreiben
 check-show-word-word = Im Wortlaut anzeigen
 check-never-opens = Die Versammlung kann darüber nicht abstimmen: Es steht nicht in der Einberufung, daher muss die Abstimmung { $duration } dauern, und die Versammlung endet vorher.
@@ -534,6 +535,8 @@ draft-draft-deleted = Dieser Entwurf wurde gelöscht
 draft-owner-manager-deleted-expired = Sein Verfasser oder ein Verwalter hat ihn gelöscht, oder er ist abgelaufen.
 draft-see-all-drafts = Alle Entwürfe ansehen
 draft-choose-editors = Redaktion auswählen
+draft-owner-cannot-submit = { $owner } kann diesen Entwurf nicht mehr einreichen.
+draft-take-over = Entwurf übernehmen
 draft-back = Zurück zu { $title }
 draft-editors-change-text = Die Redaktion ändert den Text und übernimmt Vorschläge oder lehnt sie ab. Nur Sie können den Entwurf einreichen. Der Antrag nennt die Mitglieder der Redaktion.
 draft-save-editors = Redaktion speichern
@@ -606,7 +609,7 @@ draft-start-draft = Entwurf anlegen
 draft-there-no-drafts-yet = Es gibt noch keine Entwürfe.
 draft-being-written = In Arbeit
 draft-text-yours-only-device = Dieser Text von Ihnen ist nur auf diesem Gerät
-draft-could-not-saved = Er konnte nicht im Entwurf gespeichert werden. Kopieren Sie, was Sie noch brauchen.
+draft-could-not-saved = Er konnte nicht gespeichert werden. Kopieren Sie, was Sie noch brauchen.
 draft-remove-from-device = Vom Gerät entfernen
 
 ## effect
@@ -753,6 +756,7 @@ home-until = Bis { $until }
 home-see-all-open-votes = Alle laufenden Abstimmungen ansehen
 home-meetings = Versammlungen
 home-you-voted = Sie haben abgestimmt
+home-ballots-lost = Bei der Wiederherstellung gingen Ihre Stimmen zu diesen Vorschlägen verloren
 home-you-can-read = Diese Anträge können Sie lesen, aber andere entscheiden darüber.
 home-decided-lately = Kürzlich entschieden
 home-propose-something = Antrag stellen
@@ -913,6 +917,7 @@ keys-i-saved-code = Ich habe den Code gesichert
 keys-after-code-never = Danach wird der Code nie wieder angezeigt.
 keys-clock-device-wrong = Die Uhr dieses Geräts geht falsch, daher können Sie sich nicht anmelden. Lassen Sie Datum und Uhrzeit automatisch stellen, und laden Sie diese Seite neu.
 keys-key-browser-does = Der Schlüssel in diesem Browser gilt nicht mehr. Vielleicht wurde er widerrufen. Gehen Sie zu <a>Ihre Schlüssel</a>.
+keys-key-lost-in-restore = Der Cluster wurde auf einen Stand zurückgesetzt, zu dem dieser Browser noch keinen Schlüssel hatte. Öffnen Sie Ihre Einladung erneut, oder bitten Sie um eine neue.
 keys-you-no-longer = Sie sind nicht mehr Mitglied. Wenn Sie zurückkommen möchten, bitten Sie um eine neue Einladung.
 keys-browser-your-key = Dieser Browser hat Ihren Schlüssel, konnte Sie aber nicht anmelden, weil der Server nicht antwortet.
 keys-your-key-does = Ihr Schlüssel gilt noch nicht.
@@ -1098,13 +1103,12 @@ letter-you-can-vote-until = Sie können bis { $until } abstimmen.
 
 ## live
 
-live-something-changed = Etwas hat sich geändert.
 live-show-what-new = Neues anzeigen
 live-news-about-page = Neues zu dieser Seite
 live-page-may-out-date = Diese Seite ist vielleicht nicht mehr aktuell.
 live-you-offline-server = Sie sind offline, oder der Server antwortet nicht. Die Seite versucht es von selbst erneut.
 live-page-out-date = Diese Seite ist nicht mehr aktuell.
-live-load-again = Neu laden
+live-restored = <b>Der Cluster wurde aus einer Sicherung wiederhergestellt</b>: { $at }. Er ist auf diesen Stand zurückgekehrt: { $time }. Was dazwischen geschah, ist verloren.
 
 ## look
 
@@ -1228,6 +1232,7 @@ meeting-write-hours-whole-number = Geben Sie die Stunden als ganze Zahl an.
 meeting-meeting-can-take = Eine Versammlung kann 1 bis 24 Stunden dauern.
 meeting-choose-chair = Wählen Sie die Versammlungsleitung aus.
 meeting-choose-secretary = Wählen Sie die Protokollführung aus.
+meeting-officers-must-differ = Wählen Sie für jedes Amt eine andere Person.
 meeting-check-meeting = Versammlung prüfen
 meeting-deputy-chair = Stellvertretende Leitung
 meeting-place = Ort: { $place }
@@ -1273,8 +1278,6 @@ meeting-present-voted = { $voted ->
    *[other] { $voted } von { $present } Anwesenden haben abgestimmt.
   }
 meeting-voting-ended-ballots = Die Abstimmung ist beendet. Die Stimmzettel werden ausgezählt.
-meeting-meeting-gone = Die Versammlung ist weitergegangen.
-meeting-see-what-new = Neues ansehen
 meeting-from-until-latest = Von { $start } bis spätestens { $end }.
 meeting-go-back = Zurück
 meeting-chair-chair = Versammlungsleitung: { $chair }.
@@ -1345,6 +1348,7 @@ meeting-another-member-can = Ein anderes Mitglied kann Sie in <a>{ $title }</a> 
 meeting-you-given-your = Sie haben { $holder } Ihre Vollmacht erteilt. In einer bereits laufenden Abstimmung kann nur Ihr eigener Stimmzettel sie ersetzen.
 meeting-withdraw-proxy = Vollmacht zurückziehen
 meeting-give-the-proxy = Vollmacht erteilen
+meeting-choose-somebody = Wählen Sie jemanden aus.
 meeting-meeting-called-off = Diese Versammlung ist abgesagt.
 meeting-members-not-been = Die Versammlung ist noch nicht einberufen. Ein Verwalter fügt die Anträge hinzu und beruft sie dann ein.
 meeting-meeting-over = Diese Versammlung ist beendet.
@@ -1372,6 +1376,7 @@ meeting-next-vote-appears = Die nächste Abstimmung erscheint hier von selbst.
 meeting-see-next-vote = Laden Sie diese Seite neu, um die nächste Abstimmung zu sehen.
 meeting-proxies = Vollmachten
 meeting-votes-you-unless = { $holder } vertritt Sie, außer Sie stimmen selbst ab.
+meeting-holder-cannot-vote = { $holder } kann nicht mehr für Sie abstimmen. Stimmen Sie selbst ab, oder geben Sie Ihre Vollmacht jemand anderem.
 meeting-not-accepted-your = { $holder } hat Ihre Vollmacht noch nicht angenommen, daher zählt sie nicht.
 meeting-asks-you-vote = { $giver } möchte sich in dieser Versammlung von Ihnen vertreten lassen.
 meeting-accept-proxy = Vollmacht annehmen
@@ -1395,6 +1400,7 @@ meeting-leave-meeting = Versammlung verlassen
 meeting-if-you-go = Wenn Sie gehen, ohne es mitzuteilen, zählen Sie als anwesend.
 meeting-i-leave = Ich gehe
 meeting-end-meeting = Versammlung beenden
+meeting-has-no-chair = Niemand kann diese Versammlung mehr leiten. Ein Inhaber der Gruppe kann sie beenden.
 meeting-call-meeting-off = Versammlung absagen
 meeting-cannot-undone = Das lässt sich nicht rückgängig machen.
 meeting-end-now = Jetzt beenden
@@ -1498,6 +1504,12 @@ member-weights-unused = Stimmgewichte zählen hier nicht, außer wenn mit Punkte
 member-weights-in-categories = Stimmgewichte zählen nur in diesen Kategorien: { $categories }. Ausnahmen sind Abstimmungen mit Punkten und Versammlungen, deren Regeln es vorsehen.
 member-you-not-voted = In diesen laufenden Abstimmungen haben Sie nicht abgestimmt. Deren Quorum bleibt unverändert.
 member-they-not-voted = In diesen laufenden Abstimmungen hat das Mitglied nicht abgestimmt. Das Quorum sinkt dadurch nicht, und eine Abstimmung kann sofort enden, wenn sie nur auf dieses Mitglied wartet.
+member-this-also-ends = Damit endet auch:
+member-ends-delegations = Das Abstimmen für { $names }.
+member-ends-office = Ein Amt in der Versammlung { $meeting }. Ohne Vorsitz und Vertretung kann ein Inhaber sie nur noch beenden.
+member-ends-proxies = Die Vollmachten von { $names } für die Versammlung { $meeting }.
+member-ends-draft = Das Recht, den Entwurf { $draft } einzureichen. Ein Inhaber oder Verwalter kann ihn übernehmen.
+member-ends-invitations = Einladungen, die noch offen sind: { $count }.
 member-their-delegate-counts = die Stimme der Vertretung zählt für das Mitglied nur, wenn sie schon abgegeben ist.
 member-you-only-owner = Nur Sie haben die Rolle „Inhaber“. Ohne Inhaber könnte kein Mitglied Rollen vergeben, jemanden entfernen oder einen Einspruch prüfen.
 member-first-open-members = Öffnen Sie zuerst <a>Mitglieder</a>, und geben Sie jemand anderem die Rolle „Inhaber“.
@@ -1662,6 +1674,7 @@ outcome-approved = Angenommen
 outcome-arbiter = Bei der Schiedsstelle
 outcome-stopped-review = Zur Prüfung angehalten
 outcome-too-few-voted = Zu geringe Beteiligung
+outcome-too-few-supporters = Zu wenige Unterstützer
 outcome-no-decision = Kein Beschluss
 outcome-never-opened = Nie eröffnet
 outcome-under-appeal = { $words }, Einspruch läuft
@@ -1749,6 +1762,7 @@ page-times-utc = Zeiten sind in UTC angegeben.
 page-times-your-time-zone = Zeiten sind in Ihrer Zeitzone angegeben.
 page-served-node = Bereitgestellt vom Knoten { $node } von { $cluster }.
 page-own-data = Dieser Knoten erreicht keinen führenden Knoten und zeigt daher nur, was er gespeichert hat.
+page-entries-not-sent = Diese Seite enthält Eingaben von Ihnen, die noch nicht gesendet sind.
 
 ## picker
 
@@ -1804,6 +1818,7 @@ proof-your-browser-could = Ihr Browser konnte die Unterschriften nicht prüfen. 
 proof-your-browser-does = Ihr Browser kennt die Server nicht, die unterschrieben haben. Vielleicht wurden sie nach einem Ausfall ersetzt. Fragen Sie den Betreiber von { $cluster }, wie Sie das Ergebnis prüfen können.
 proof-takes-longer-than = Das dauert länger als üblich. Die Seite wartet weiter.
 proof-save-files-count = Dateien speichern, um selbst nachzuzählen
+proof-check-with-command = Speichern Sie zum Prüfen <a>das Genesis-Dokument</a> als { $file }, und führen Sie aus:
 
 ## proposal
 
@@ -1891,6 +1906,7 @@ propose-secret-vote-cannot-repeat = Eine geheime Abstimmung kann nicht wiederkeh
 propose-computer = wie auf diesem Computer
 propose-present = (zurzeit { $needed } von { $electors })
 propose-present-can-vote = Zurzeit stimmberechtigt: { $size }. Geben Sie eine Zahl von 1 bis { $size } ein oder einen Anteil wie 50 %.
+propose-too-few-for-secrecy = Für eine geheime Abstimmung können zu wenige abstimmen: { $size }, nötig sind { $needed }.
 propose-write-how-many-must-vote = Geben Sie als Anteil an, wie viele abstimmen müssen, etwa 50 % oder 2/3.
 propose-you-can-only = Sie können nur eine höhere Beteiligung verlangen als die Regeln. Geben Sie mindestens { $people } (Zahl der Personen) oder { $percent } % ein, oder nichts.
 propose-you-can-only-ask = Sie können nur eine höhere Beteiligung verlangen als die Regeln. Geben Sie mindestens { $percent } % ein, oder nichts.
@@ -2147,6 +2163,7 @@ refusal-logo-too-large = das Logo ist zu groß; verkleinern Sie es
 refusal-draft-not-found = das gibt es nicht mehr, oder Sie dürfen es nicht sehen
 refusal-draft-deleted = das wurde gelöscht
 refusal-draft-forbidden = Sie dürfen diese Änderung nicht vornehmen
+refusal-key-unknown-after-restore = der Cluster kennt diesen Schlüssel nicht; bei einer Wiederherstellung gingen die Schlüssel verloren, die zwischen { $returned_to } und { $at } hinzukamen
 refusal-draft-too-large = { $found ->
     [one] das ist zu lang; es hätte { $found } Byte, die Grenze liegt bei { $max }
    *[other] das ist zu lang; es hätte { $found } Bytes, die Grenze liegt bei { $max }
@@ -2866,6 +2883,7 @@ signing-this-was-not-accepted-refusal = Das wurde nicht akzeptiert: { $refusal }
 signing-browser-no-key-yours = Dieser Browser hat keinen Schlüssel von Ihnen.
 signing-browser-could-not = Dieser Browser konnte nicht unterschreiben. Laden Sie die Seite neu, oder nutzen Sie einen anderen Browser.
 signing-sending = Wird gesendet …
+signing-has-changed = Das hat sich geändert, während die Seite offen war. <a>Prüfen Sie es erneut.</a>
 signing-page-does-not = Diese Seite zeigt nicht, was Sie unterschreiben würden. Daher wurde nichts unterschrieben. Laden Sie die Seite neu. Erscheint diese Meldung wieder, informieren Sie den Betreiber von { $cluster }.
 signing-browser-no-key = Dieser Browser hat keinen Schlüssel von Ihnen, oder jemand anderes nutzt jetzt diesen Browser. Es wurde nichts unterschrieben. Sehen Sie unter <a>Ihre Schlüssel</a> nach.
 signing-keep-page-open = Lassen Sie diese Seite offen: Es wird gesendet, sobald ein Knoten antwortet.
@@ -2978,13 +2996,13 @@ time-day-days-left = { $days ->
 ## turnout
 
 turnout-enough-voted = Es haben genug abgestimmt.
+turnout-quorum-but-supporters = Das Quorum ist erreicht. Die Abstimmung ist kurz und kann daher noch scheitern, wenn die Zahl der Unterstützer unter { $needed } bleibt.
 turnout-too-few-voted = Zu wenige haben abgestimmt.
 turnout-one-more-more = { $missing ->
     [one] Für ein gültiges Ergebnis fehlt noch eine Stimme.
    *[other] Für ein gültiges Ergebnis fehlen noch { $missing } Stimmen.
   }
 turnout-voting-ended = Die Abstimmung ist beendet.
-turnout-see-result = Ergebnis ansehen
 turnout-voting-stays-open = Die Abstimmung läuft bis zum Ende der Frist, denn Mitglieder, deren Vertretung abgestimmt hat, können noch selbst abstimmen.
 turnout-voting-stays-open-until = Die Abstimmung läuft bis zum Ende der Frist, denn Mitglieder, deren Vertretung abgestimmt hat, können noch selbst abstimmen: { $awaited }.
 turnout-nobody-sees-count = Bis zum Ende der Abstimmung sieht niemand den Zwischenstand.

@@ -146,8 +146,6 @@ appeal-until = Until { $until }
 
 approval-succeeded = Succeeded
 approval-failed = Failed
-approval-request-takes-no = This request takes no more answers.
-approval-see-proof = See the proof
 approval-approvals-far = { $approved } of { $need } approvals so far.
 approval-waits-answers = Waits for answers
 approval-approved-being-checked = Approved, and being checked
@@ -240,6 +238,8 @@ ballot-you-only-credit = { $credits ->
    *[other] You have only { $credits } credits. Take some back.
   }
 ballot-not-sent-yet = Not sent yet.
+ballot-choose-again = Choose again
+ballot-first-may-have-arrived = Your first answer may have arrived. If it has, it counts until you send another one, or for good if votes are final.
 ballot-press-vote-abstain = Press Vote to abstain.
 # The button that signs and sends a ballot.
 ballot-vote-button = Vote
@@ -283,6 +283,7 @@ check-why = Why
 check-costs = costs
 check-budget = Budget
 check-change = Change it
+check-draft-has-changed = The draft has changed. Check it again.
 check-what-you-sign = What you sign
 check-show-word-word = Show it word for word
 check-never-opens = The meeting cannot vote on this: it is not in the notice, so its vote must last { $duration }, and the meeting ends before that.
@@ -537,6 +538,8 @@ draft-draft-deleted = This draft was deleted
 draft-owner-manager-deleted-expired = Its owner or a manager has deleted it, or it has expired.
 draft-see-all-drafts = See all drafts
 draft-choose-editors = Choose editors
+draft-owner-cannot-submit = { $owner } can no longer submit this draft.
+draft-take-over = Take over the draft
 draft-back = Back to { $title }
 draft-editors-change-text = Editors change the text, and accept or reject suggestions. Only you can submit the draft. The proposal will name them.
 draft-save-editors = Save the editors
@@ -609,7 +612,7 @@ draft-start-draft = Start a draft
 draft-there-no-drafts-yet = There are no drafts yet.
 draft-being-written = Being written
 draft-text-yours-only-device = This text of yours is only on this device
-draft-could-not-saved = It could not be saved in the draft. Copy what you still need.
+draft-could-not-saved = It could not be saved. Copy what you still need.
 draft-remove-from-device = Remove it from this device
 
 ## effect
@@ -753,6 +756,7 @@ home-until = Until { $until }
 home-see-all-open-votes = See all open votes
 home-meetings = Meetings
 home-you-voted = You have voted
+home-ballots-lost = The restore has lost your votes on these proposals
 home-you-can-read = You can read these, but others decide them.
 home-decided-lately = Decided lately
 home-propose-something = Propose something
@@ -914,6 +918,7 @@ keys-i-saved-code = I have saved the code
 keys-after-code-never = After that, the code is never shown again.
 keys-clock-device-wrong = The clock of this device is wrong, so you cannot sign in. Turn on automatic date and time, and load this page again.
 keys-key-browser-does = The key in this browser does not work any more. It may have been revoked. Go to <a>Your keys</a>.
+keys-key-lost-in-restore = The cluster was restored to a time before this browser got its key. Open your invitation again, or ask for a new one.
 keys-you-no-longer = You are no longer a member. To come back, ask for a new invitation.
 keys-browser-your-key = This browser has your key, but could not sign in because the server does not answer.
 keys-your-key-does = Your key does not work yet.
@@ -1101,13 +1106,12 @@ letter-you-can-vote-until = You can vote until { $until }.
 
 ## live
 
-live-something-changed = Something has changed.
 live-show-what-new = Show what is new
 live-news-about-page = News about this page
 live-page-may-out-date = This page may be out of date.
 live-you-offline-server = You are offline, or the server does not answer. It tries again by itself.
 live-page-out-date = This page is out of date.
-live-load-again = Load it again
+live-restored = <b>The cluster was restored from a backup</b> on { $at }. It has returned to { $time }, and what happened between these times is lost.
 
 ## look
 
@@ -1228,6 +1232,7 @@ meeting-write-hours-whole-number = Write the hours as a whole number.
 meeting-meeting-can-take = A meeting can take 1 to 24 hours.
 meeting-choose-chair = Choose the chair.
 meeting-choose-secretary = Choose the secretary.
+meeting-officers-must-differ = Choose a different person for each office.
 meeting-check-meeting = Check the meeting
 meeting-deputy-chair = Deputy chair
 meeting-place = Place: { $place }
@@ -1270,8 +1275,6 @@ meeting-member-is-members-are-present-present = { $present ->
   }
 meeting-present-voted = { $voted } of { $present } present have voted.
 meeting-voting-ended-ballots = Voting has ended. The ballots are being counted.
-meeting-meeting-gone = The meeting has gone on.
-meeting-see-what-new = See what is new
 meeting-from-until-latest = From { $start } until { $end } at the latest.
 meeting-go-back = Go back
 meeting-chair-chair = Chair: { $chair }.
@@ -1342,6 +1345,7 @@ meeting-another-member-can = Another member can vote for you in <a>{ $title }</a
 meeting-you-given-your = You have given your proxy to { $holder }. In a vote that is open already, only your own ballot can replace it.
 meeting-withdraw-proxy = Withdraw the proxy
 meeting-give-the-proxy = Give the proxy
+meeting-choose-somebody = Choose somebody.
 meeting-meeting-called-off = This meeting is called off.
 meeting-members-not-been = The members have not been called yet. A manager adds the proposals, and then gives notice.
 meeting-meeting-over = This meeting is over.
@@ -1369,6 +1373,7 @@ meeting-next-vote-appears = The next vote appears here by itself.
 meeting-see-next-vote = To see the next vote, load this page again.
 meeting-proxies = Proxies
 meeting-votes-you-unless = { $holder } votes for you unless you vote yourself.
+meeting-holder-cannot-vote = { $holder } can no longer vote for you. Vote yourself, or give your proxy to somebody else.
 meeting-not-accepted-your = { $holder } has not accepted your proxy yet, so it does not count.
 meeting-asks-you-vote = { $giver } asks you to vote for them in this meeting.
 meeting-accept-proxy = Accept the proxy
@@ -1392,6 +1397,7 @@ meeting-leave-meeting = Leave the meeting
 meeting-if-you-go = If you go without saying so, you count as present.
 meeting-i-leave = I leave
 meeting-end-meeting = End the meeting
+meeting-has-no-chair = Nobody can chair this meeting any more. An owner of the group can end it.
 meeting-call-meeting-off = Call the meeting off
 meeting-cannot-undone = This cannot be undone.
 meeting-end-now = End it now
@@ -1495,6 +1501,12 @@ member-weights-unused = Votes here do not use weights, unless voters spend credi
 member-weights-in-categories = Only { $categories } votes use weights, unless voters spend credits or a meeting's rules say so.
 member-you-not-voted = You have not voted in these open votes. Their quorum stays as it is.
 member-they-not-voted = They have not voted in these open votes. This does not lower the quorum, and a vote can end at once if it waits only for them.
+member-this-also-ends = This also ends:
+member-ends-delegations = Voting for { $names }.
+member-ends-office = An office in the meeting { $meeting }. Without a chair or a deputy, an owner can only end it.
+member-ends-proxies = The proxies of { $names } for the meeting { $meeting }.
+member-ends-draft = The right to submit the draft { $draft }. An owner or a manager can take it over.
+member-ends-invitations = Invitations that are still open: { $count }.
 member-their-delegate-counts = their delegate counts for them only if the delegate has voted already.
 member-you-only-owner = You are the only owner. Without one, no member could give roles, remove somebody or review an appeal.
 member-first-open-members = First open <a>Members</a>, and make somebody else an owner.
@@ -1659,6 +1671,7 @@ outcome-approved = Approved
 outcome-arbiter = With the arbiter
 outcome-stopped-review = Stopped for review
 outcome-too-few-voted = Too few voted
+outcome-too-few-supporters = Too few supporters
 outcome-no-decision = No decision
 outcome-never-opened = Never opened
 outcome-under-appeal = { $words }, under appeal
@@ -1746,6 +1759,7 @@ page-times-utc = Times are in UTC.
 page-times-your-time-zone = Times are in your time zone.
 page-served-node = Served by node { $node } of { $cluster }.
 page-own-data = This node reaches no leader, so it shows only what it has stored.
+page-entries-not-sent = This page has entries of yours that are not sent yet.
 
 ## picker
 
@@ -1801,6 +1815,7 @@ proof-your-browser-could = Your browser could not check the signatures. Load the
 proof-your-browser-does = Your browser does not know the servers that signed it. They may have been replaced after a failure. Ask whoever runs { $cluster } how to check it.
 proof-takes-longer-than = This takes longer than usual. The page keeps waiting.
 proof-save-files-count = Save the files to count them yourself
+proof-check-with-command = To check them, save <a>the genesis document</a> as { $file }, and run:
 
 ## proposal
 
@@ -1888,6 +1903,7 @@ propose-secret-vote-cannot-repeat = A secret vote cannot repeat.
 propose-computer = that of this computer
 propose-present = (at present { $needed } of { $electors })
 propose-present-can-vote = At present, { $size } can vote. Enter a number from 1 to { $size }, or a share like 50 %.
+propose-too-few-for-secrecy = Too few can vote for a secret vote: { $size }, and it needs { $needed }.
 propose-write-how-many-must-vote = Write how many must vote as a share, like 50 % or 2/3.
 propose-you-can-only = You can only ask for more voters than the rules do. Enter at least { $people } people or { $percent } %, or nothing.
 propose-you-can-only-ask = You can only ask for more voters than the rules do. Enter at least { $percent } %, or nothing.
@@ -2144,6 +2160,7 @@ refusal-logo-too-large = the logo is too large; scale it down
 refusal-draft-not-found = this does not exist any more, or you may not see it
 refusal-draft-deleted = this was deleted
 refusal-draft-forbidden = you may not make this change
+refusal-key-unknown-after-restore = the cluster does not know this key; a restore has lost the keys that were added between { $returned_to } and { $at }
 refusal-draft-too-large = { $found ->
     [one] this is too long; it would have { $found } byte, and the limit is { $max }
    *[other] this is too long; it would have { $found } bytes, and the limit is { $max }
@@ -2861,6 +2878,7 @@ signing-this-was-not-accepted-refusal = This was not accepted: { $refusal }.
 signing-browser-no-key-yours = This browser has no key of yours.
 signing-browser-could-not = This browser could not sign. Load the page again, or use another browser.
 signing-sending = Sending …
+signing-has-changed = This has changed while the page was open. <a>Check it again.</a>
 signing-page-does-not = This page does not show what you would sign, so nothing was signed. Load the page again. If this message returns, tell whoever runs { $cluster }.
 signing-browser-no-key = This browser has no key of yours, or somebody else uses it now. Nothing was signed. Check <a>Your keys</a>.
 signing-keep-page-open = Keep this page open: it is sent as soon as a node answers.
@@ -2971,13 +2989,13 @@ time-day-days-left = { $days ->
 ## turnout
 
 turnout-enough-voted = Enough have voted.
+turnout-quorum-but-supporters = The quorum is reached. Voting is short, so it can still fail with fewer supporters than { $needed }.
 turnout-too-few-voted = Too few have voted.
 turnout-one-more-more = { $missing ->
     [one] One more is needed for a valid result.
    *[other] { $missing } more are needed for a valid result.
   }
 turnout-voting-ended = Voting has ended.
-turnout-see-result = See the result
 turnout-voting-stays-open = Voting stays open until its deadline, because those whose delegates have voted may still vote themselves.
 turnout-voting-stays-open-until = Voting stays open until its deadline, because those whose delegates have voted may still vote themselves: { $awaited }.
 turnout-nobody-sees-count = Nobody sees the count until voting has ended.

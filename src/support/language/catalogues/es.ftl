@@ -143,8 +143,6 @@ appeal-until = Hasta el { $until }
 
 approval-succeeded = Terminó bien
 approval-failed = Falló
-approval-request-takes-no = Esta solicitud ya no admite respuestas.
-approval-see-proof = Ver la prueba
 approval-approvals-far = Aprobaciones hasta ahora: { $approved } de { $need }.
 approval-waits-answers = Espera respuestas
 approval-approved-being-checked = Aprobada, en comprobación
@@ -236,6 +234,8 @@ ballot-you-only-credit = { $credits ->
    *[other] Solo tiene { $credits } créditos. Quite alguno.
   }
 ballot-not-sent-yet = Aún no se ha enviado.
+ballot-choose-again = Elegir de nuevo
+ballot-first-may-have-arrived = Puede que su primera respuesta haya llegado. Si es así, cuenta hasta que envíe otra, o para siempre si los votos son definitivos.
 ballot-press-vote-abstain = Pulse «Votar» para abstenerse.
 ballot-vote-button = Votar
 ballot-you = ¿Está a favor?
@@ -277,6 +277,7 @@ check-why = Por qué
 check-costs = cuesta
 check-budget = Presupuesto
 check-change = Cambiar
+check-draft-has-changed = El borrador ha cambiado. Revíselo de nuevo.
 check-what-you-sign = Lo que firma
 check-show-word-word = Mostrarlo palabra por palabra
 check-never-opens = La asamblea no puede votarlo: no está en la convocatoria, así que su votación debe durar { $duration }, y la asamblea termina antes.
@@ -537,6 +538,8 @@ draft-draft-deleted = Este borrador se eliminó
 draft-owner-manager-deleted-expired = Su titular o un gestor lo eliminó, o venció su plazo.
 draft-see-all-drafts = Ver todos los borradores
 draft-choose-editors = Elegir editores
+draft-owner-cannot-submit = { $owner } ya no puede presentar este borrador.
+draft-take-over = Hacerse cargo del borrador
 draft-back = Volver a { $title }
 draft-editors-change-text = Los editores cambian el texto y aceptan o rechazan sugerencias. Solo usted puede presentar el borrador. Sus nombres figurarán en la propuesta.
 draft-save-editors = Guardar los editores
@@ -609,7 +612,7 @@ draft-start-draft = Empezar un borrador
 draft-there-no-drafts-yet = Aún no hay borradores.
 draft-being-written = En redacción
 draft-text-yours-only-device = Este texto suyo solo está en este dispositivo
-draft-could-not-saved = No se pudo guardar en el borrador. Copie lo que aún necesite.
+draft-could-not-saved = No se pudo guardar. Copie lo que aún necesite.
 draft-remove-from-device = Quitar de este dispositivo
 
 ## effect
@@ -756,6 +759,7 @@ home-until = Hasta el { $until }
 home-see-all-open-votes = Ver todas las votaciones abiertas
 home-meetings = Asambleas
 home-you-voted = Ya ha votado
+home-ballots-lost = La restauración perdió sus votos sobre estas propuestas
 home-you-can-read = Puede leerlas, pero las deciden otras personas.
 home-decided-lately = Decisiones recientes
 home-propose-something = Proponer algo
@@ -916,6 +920,7 @@ keys-i-saved-code = He guardado el código
 keys-after-code-never = Después, el código no se mostrará nunca más.
 keys-clock-device-wrong = El reloj de este dispositivo está mal, así que no puede iniciar sesión. Active la fecha y la hora automáticas y vuelva a cargar esta página.
 keys-key-browser-does = La llave de este navegador ya no funciona. Puede que se haya revocado. Vaya a <a>Sus llaves</a>.
+keys-key-lost-in-restore = El clúster se restauró a un momento en que este navegador aún no tenía su clave. Vuelva a abrir su invitación o pida una nueva.
 keys-you-no-longer = Usted ya no es miembro. Para volver, pida una nueva invitación.
 keys-browser-your-key = Este navegador tiene su llave, pero no pudo iniciar sesión porque el servidor no responde.
 keys-your-key-does = Su llave aún no funciona.
@@ -1095,13 +1100,12 @@ letter-you-can-vote-until = Puede votar hasta el { $until }.
 
 ## live
 
-live-something-changed = Algo ha cambiado.
 live-show-what-new = Mostrar las novedades
 live-news-about-page = Novedades de esta página
 live-page-may-out-date = Puede que esta página no esté al día.
 live-you-offline-server = No tiene conexión, o el servidor no responde. Se reintentará automáticamente.
 live-page-out-date = Esta página no está al día.
-live-load-again = Volver a cargar
+live-restored = <b>El clúster se restauró desde una copia de seguridad</b> el { $at }. Ha vuelto al { $time }, y lo ocurrido entre esos momentos se ha perdido.
 
 ## look
 
@@ -1228,6 +1232,7 @@ meeting-write-hours-whole-number = Escriba las horas como un número entero.
 meeting-meeting-can-take = Una asamblea puede durar de 1 a 24 horas.
 meeting-choose-chair = Elija quién ocupa la presidencia.
 meeting-choose-secretary = Elija quién ocupa la secretaría.
+meeting-officers-must-differ = Elija a una persona distinta para cada cargo.
 meeting-check-meeting = Revisar la asamblea
 meeting-deputy-chair = Vicepresidencia
 meeting-place = Lugar: { $place }
@@ -1276,8 +1281,6 @@ meeting-present-voted = { $voted ->
    *[other] { $present } presentes.
   }
 meeting-voting-ended-ballots = La votación ha terminado. Se están contando las papeletas.
-meeting-meeting-gone = La asamblea ha avanzado.
-meeting-see-what-new = Ver las novedades
 meeting-from-until-latest = Desde el { $start } hasta el { $end } a más tardar.
 meeting-go-back = Volver
 meeting-chair-chair = Presidencia: { $chair }.
@@ -1348,6 +1351,7 @@ meeting-another-member-can = Otro miembro puede votar en nombre de usted en <a>{
 meeting-you-given-your = Ha dado su poder a { $holder }. En una votación ya abierta, solo puede sustituirlo la papeleta de usted.
 meeting-withdraw-proxy = Retirar el poder
 meeting-give-the-proxy = Dar el poder
+meeting-choose-somebody = Elija a alguien.
 meeting-meeting-called-off = Esta asamblea se ha desconvocado.
 meeting-members-not-been = Aún no se ha convocado a los miembros. Un gestor añade las propuestas y después convoca.
 meeting-meeting-over = Esta asamblea ha terminado.
@@ -1375,6 +1379,7 @@ meeting-next-vote-appears = La próxima votación aparecerá aquí automáticame
 meeting-see-next-vote = Para ver la próxima votación, vuelva a cargar esta página.
 meeting-proxies = Poderes
 meeting-votes-you-unless = { $holder } vota en nombre de usted, salvo que usted vote personalmente.
+meeting-holder-cannot-vote = { $holder } ya no puede votar por usted. Vote usted o dé su poder a otra persona.
 meeting-not-accepted-your = { $holder } aún no ha aceptado el poder que usted le dio, así que no cuenta.
 meeting-asks-you-vote = { $giver } le pide que vote en su nombre en esta asamblea.
 meeting-accept-proxy = Aceptar el poder
@@ -1398,6 +1403,7 @@ meeting-leave-meeting = Salir de la asamblea
 meeting-if-you-go = Si se va sin avisar, cuenta como presente.
 meeting-i-leave = Me voy
 meeting-end-meeting = Terminar la asamblea
+meeting-has-no-chair = Ya nadie puede presidir esta asamblea. Un titular del grupo puede terminarla.
 meeting-call-meeting-off = Desconvocar la asamblea
 meeting-cannot-undone = Esto no se puede deshacer.
 meeting-end-now = Terminarla ahora
@@ -1501,6 +1507,12 @@ member-weights-unused = Aquí las votaciones no usan pesos, salvo que los votant
 member-weights-in-categories = Solo usan pesos las votaciones de categoría { $categories }, salvo que los votantes gasten créditos o lo prevean las reglas de una asamblea.
 member-you-not-voted = Usted no ha votado en estas votaciones abiertas. El cuórum no cambia.
 member-they-not-voted = Esta persona no ha votado en estas votaciones abiertas. Esto no reduce el cuórum, y una votación puede terminar de inmediato si solo falta su voto.
+member-this-also-ends = Esto también pone fin a lo siguiente:
+member-ends-delegations = El voto en nombre de { $names }.
+member-ends-office = Un cargo en la asamblea { $meeting }. Sin presidente ni suplente, un titular solo puede terminarla.
+member-ends-proxies = Los poderes de { $names } para la asamblea { $meeting }.
+member-ends-draft = El derecho a presentar el borrador { $draft }. Un titular o un gestor puede hacerse cargo de él.
+member-ends-invitations = Invitaciones aún abiertas: { $count }.
 member-their-delegate-counts = el voto de su delegado solo cuenta por esta persona si el delegado ya ha votado.
 member-you-only-owner = No hay más titular que usted. Sin titular, ningún miembro podría asignar roles, dar de baja a alguien ni revisar una apelación.
 member-first-open-members = Abra primero <a>Miembros</a> y nombre titular a otra persona.
@@ -1665,6 +1677,7 @@ outcome-approved = Aprobada
 outcome-arbiter = En arbitraje
 outcome-stopped-review = Detenida para revisión
 outcome-too-few-voted = Faltó participación
+outcome-too-few-supporters = Muy pocos apoyos
 outcome-no-decision = Sin decisión
 outcome-never-opened = Nunca se abrió
 outcome-under-appeal = { $words }, en apelación
@@ -1758,6 +1771,7 @@ page-times-utc = Las horas están en UTC.
 page-times-your-time-zone = Las horas están en su zona horaria.
 page-served-node = Página servida por el nodo { $node } de { $cluster }.
 page-own-data = Este nodo no alcanza a ningún líder, así que solo muestra lo que tiene guardado.
+page-entries-not-sent = Esta página tiene datos suyos que aún no se han enviado.
 
 ## picker
 
@@ -1813,6 +1827,7 @@ proof-your-browser-could = Su navegador no pudo comprobar las firmas. Vuelva a c
 proof-your-browser-does = Su navegador no conoce los servidores que lo firmaron. Puede que se hayan sustituido tras una avería. Pregunte a quien administra { $cluster } cómo comprobarlo.
 proof-takes-longer-than = Está tardando más de lo habitual. La página sigue esperando.
 proof-save-files-count = Guardar los archivos para hacer el recuento por su cuenta
+proof-check-with-command = Para comprobarlos, guarde <a>el documento de génesis</a> como { $file } y ejecute:
 
 ## proposal
 
@@ -1903,6 +1918,7 @@ propose-present-can-vote = Actualmente { $size ->
     [one] puede votar { $size } persona
    *[other] pueden votar { $size } personas
   }. Escriba un número de 1 a { $size } o una proporción, como 50 %.
+propose-too-few-for-secrecy = Pueden votar muy pocos para una votación secreta: { $size }, y hacen falta { $needed }.
 propose-write-how-many-must-vote = Escriba cuántas personas deben votar como una proporción, por ejemplo 50 % o 2/3.
 propose-you-can-only = Solo puede exigir más votantes de los que exigen las reglas. Escriba al menos { $people } (número de personas) o { $percent } %, o déjelo vacío.
 propose-you-can-only-ask = Solo puede exigir más votantes de los que exigen las reglas. Escriba al menos { $percent } %, o déjelo vacío.
@@ -2159,6 +2175,7 @@ refusal-logo-too-large = el logotipo es demasiado grande; redúzcalo
 refusal-draft-not-found = esto ya no existe, o no tiene permiso para verlo
 refusal-draft-deleted = esto se eliminó
 refusal-draft-forbidden = no tiene permiso para hacer este cambio
+refusal-key-unknown-after-restore = el clúster no conoce esta clave; una restauración perdió las claves añadidas entre { $returned_to } y { $at }
 refusal-draft-too-large = { $found ->
     [one] es demasiado largo; ocuparía { $found } byte y el límite es { $max }
    *[other] es demasiado largo; ocuparía { $found } bytes y el límite es { $max }
@@ -2890,6 +2907,7 @@ signing-this-was-not-accepted-refusal = Esto no se aceptó: { $refusal }.
 signing-browser-no-key-yours = Este navegador no tiene ninguna llave suya.
 signing-browser-could-not = Este navegador no pudo firmar. Vuelva a cargar la página o use otro navegador.
 signing-sending = Enviando…
+signing-has-changed = Esto ha cambiado mientras la página estaba abierta. <a>Revíselo de nuevo.</a>
 signing-page-does-not = Esta página no muestra lo que usted firmaría, así que no se firmó nada. Vuelva a cargar la página. Si este mensaje se repite, avise a quien administra { $cluster }.
 signing-browser-no-key = Este navegador no tiene ninguna llave suya, o ahora lo usa otra persona. No se firmó nada. Revise <a>Sus llaves</a>.
 signing-keep-page-open = Deje esta página abierta: se enviará en cuanto responda un nodo.
@@ -3002,13 +3020,13 @@ time-day-days-left = { $days ->
 ## turnout
 
 turnout-enough-voted = Han votado suficientes personas.
+turnout-quorum-but-supporters = Se ha alcanzado el quórum. La votación es corta, así que aún puede fracasar si los apoyos son menos de { $needed }.
 turnout-too-few-voted = No han votado suficientes personas.
 turnout-one-more-more = { $missing ->
     [one] Falta un voto para que el resultado sea válido.
    *[other] Faltan { $missing } votos para que el resultado sea válido.
   }
 turnout-voting-ended = La votación ha terminado.
-turnout-see-result = Ver el resultado
 turnout-voting-stays-open = La votación sigue abierta hasta el final del plazo, porque quienes han votado por delegación aún pueden votar personalmente.
 turnout-voting-stays-open-until = La votación sigue abierta hasta el final del plazo, porque quienes han votado por delegación aún pueden votar personalmente: { $awaited }.
 turnout-nobody-sees-count = Nadie ve el recuento hasta que termine la votación.

@@ -146,8 +146,6 @@ appeal-until = Jusqu’au { $until }
 
 approval-succeeded = Réussite
 approval-failed = Échec
-approval-request-takes-no = Il n’est plus possible de répondre à cette demande.
-approval-see-proof = Voir la preuve
 approval-approvals-far = Approbations reçues : { $approved } sur { $need }.
 approval-waits-answers = En attente de réponses
 approval-approved-being-checked = Approuvée, en cours de vérification
@@ -239,6 +237,8 @@ ballot-you-only-credit = { $credits ->
    *[other] Vous n’avez que { $credits } crédits. Retirez-en.
   }
 ballot-not-sent-yet = Pas encore envoyé.
+ballot-choose-again = Choisir de nouveau
+ballot-first-may-have-arrived = Votre première réponse est peut-être arrivée. Dans ce cas, elle compte jusqu’à ce que vous en envoyiez une autre, ou pour de bon si les votes sont définitifs.
 ballot-press-vote-abstain = Appuyez sur « Voter » pour vous abstenir.
 ballot-vote-button = Voter
 ballot-you = Êtes-vous pour ?
@@ -280,6 +280,7 @@ check-why = Pourquoi
 check-costs = coûte
 check-budget = Budget
 check-change = Modifier
+check-draft-has-changed = Le brouillon a changé. Vérifiez-le de nouveau.
 check-what-you-sign = Ce que vous signez
 check-show-word-word = Afficher mot pour mot
 check-never-opens = L’assemblée ne peut pas voter sur ce point : il n’est pas dans la convocation, son vote doit donc durer { $duration }, et l’assemblée se termine avant.
@@ -537,6 +538,8 @@ draft-draft-deleted = Ce brouillon a été supprimé
 draft-owner-manager-deleted-expired = Son responsable ou un gestionnaire l’a supprimé, ou il a expiré.
 draft-see-all-drafts = Voir tous les brouillons
 draft-choose-editors = Choisir les rédacteurs
+draft-owner-cannot-submit = { $owner } ne peut plus soumettre ce brouillon.
+draft-take-over = Reprendre le brouillon
 draft-back = Retour à { $title }
 draft-editors-change-text = Les rédacteurs modifient le texte, et acceptent ou rejettent les suggestions. Personne d’autre que vous ne peut soumettre le brouillon. La proposition citera leurs noms.
 draft-save-editors = Enregistrer les rédacteurs
@@ -612,7 +615,7 @@ draft-start-draft = Créer un brouillon
 draft-there-no-drafts-yet = Il n’y a pas encore de brouillon.
 draft-being-written = En cours de rédaction
 draft-text-yours-only-device = Ce texte que vous avez écrit n’existe que sur cet appareil
-draft-could-not-saved = Il n’a pas pu être enregistré dans le brouillon. Copiez ce dont vous avez encore besoin.
+draft-could-not-saved = Il n’a pas pu être enregistré. Copiez ce dont vous avez encore besoin.
 draft-remove-from-device = Le retirer de cet appareil
 
 ## effect
@@ -765,6 +768,7 @@ home-until = Jusqu’au { $until }
 home-see-all-open-votes = Voir tous les votes ouverts
 home-meetings = Assemblées
 home-you-voted = Vous avez voté
+home-ballots-lost = La restauration a perdu vos votes sur ces propositions
 home-you-can-read = Vous pouvez lire ces propositions, mais ce sont d’autres qui décident.
 home-decided-lately = Décisions récentes
 home-propose-something = Faire une proposition
@@ -925,6 +929,7 @@ keys-i-saved-code = J’ai conservé le code
 keys-after-code-never = Ensuite, le code ne sera plus jamais affiché.
 keys-clock-device-wrong = L’horloge de cet appareil n’est pas à l’heure : vous ne pouvez donc pas vous connecter. Activez la date et l’heure automatiques, puis rechargez cette page.
 keys-key-browser-does = La clé de ce navigateur ne fonctionne plus. Elle a peut-être été révoquée. Allez dans <a>Vos clés</a>.
+keys-key-lost-in-restore = Le cluster a été restauré à un moment où ce navigateur n’avait pas encore sa clé. Rouvrez votre invitation, ou demandez-en une nouvelle.
 keys-you-no-longer = Vous n’êtes plus membre. Pour revenir, demandez une nouvelle invitation.
 keys-browser-your-key = Ce navigateur a votre clé, mais n’a pas pu se connecter, car le serveur ne répond pas.
 keys-your-key-does = Votre clé ne fonctionne pas encore.
@@ -1110,13 +1115,12 @@ letter-you-can-vote-until = Vous pouvez voter jusqu’au { $until }.
 
 ## live
 
-live-something-changed = Quelque chose a changé.
 live-show-what-new = Afficher les nouveautés
 live-news-about-page = Nouveautés de cette page
 live-page-may-out-date = Cette page n’est peut-être plus à jour.
 live-you-offline-server = Vous êtes hors ligne, ou le serveur ne répond pas. La page réessaie automatiquement.
 live-page-out-date = Cette page n’est plus à jour.
-live-load-again = La recharger
+live-restored = <b>Le cluster a été restauré depuis une sauvegarde</b> le { $at }. Il est revenu au { $time }, et ce qui s’est passé entre-temps est perdu.
 
 ## look
 
@@ -1237,6 +1241,7 @@ meeting-write-hours-whole-number = Indiquez un nombre entier d’heures.
 meeting-meeting-can-take = Une assemblée peut durer de 1 à 24 heures.
 meeting-choose-chair = Choisissez qui assure la présidence.
 meeting-choose-secretary = Choisissez qui assure le secrétariat.
+meeting-officers-must-differ = Choisissez une personne différente pour chaque fonction.
 meeting-check-meeting = Vérifier l’assemblée
 meeting-deputy-chair = Vice-présidence
 meeting-place = Lieu : { $place }
@@ -1282,8 +1287,6 @@ meeting-present-voted = { $voted ->
    *[other] { $voted } membres présents sur { $present } ont voté.
   }
 meeting-voting-ended-ballots = Le vote est terminé. Le décompte des bulletins est en cours.
-meeting-meeting-gone = L’assemblée a avancé.
-meeting-see-what-new = Voir les nouveautés
 meeting-from-until-latest = Du { $start } au { $end } au plus tard.
 meeting-go-back = Retour
 meeting-chair-chair = Présidence : { $chair }.
@@ -1357,6 +1360,7 @@ meeting-another-member-can = Un autre membre peut voter en votre nom à l’asse
 meeting-you-given-your = Vous avez donné procuration à { $holder }. Dans un vote déjà ouvert, seul votre propre bulletin peut la remplacer.
 meeting-withdraw-proxy = Retirer la procuration
 meeting-give-the-proxy = Donner la procuration
+meeting-choose-somebody = Choisissez quelqu’un.
 meeting-meeting-called-off = Cette assemblée est annulée.
 meeting-members-not-been = Les membres ne sont pas encore convoqués. Un gestionnaire ajoute les propositions, puis envoie la convocation.
 meeting-meeting-over = Cette assemblée est terminée.
@@ -1384,6 +1388,7 @@ meeting-next-vote-appears = Le prochain vote s’affichera ici automatiquement.
 meeting-see-next-vote = Pour voir le prochain vote, rechargez cette page.
 meeting-proxies = Procurations
 meeting-votes-you-unless = { $holder } vote en votre nom, sauf si vous votez vous-même.
+meeting-holder-cannot-vote = { $holder } ne peut plus voter pour vous. Votez vous-même, ou donnez votre procuration à quelqu’un d’autre.
 meeting-not-accepted-your = { $holder } n’a pas encore accepté votre procuration, qui ne compte donc pas.
 meeting-asks-you-vote = { $giver } vous demande de voter en son nom à cette assemblée.
 meeting-accept-proxy = Accepter la procuration
@@ -1407,6 +1412,7 @@ meeting-leave-meeting = Quitter l’assemblée
 meeting-if-you-go = Si vous partez sans le signaler, vous comptez toujours parmi les présents.
 meeting-i-leave = Je pars
 meeting-end-meeting = Clore l’assemblée
+meeting-has-no-chair = Plus personne ne peut présider cette assemblée. Un responsable du groupe peut y mettre fin.
 meeting-call-meeting-off = Annuler l’assemblée
 meeting-cannot-undone = C’est irréversible.
 meeting-end-now = Clore maintenant
@@ -1510,6 +1516,12 @@ member-weights-unused = Ici, les votes ne tiennent pas compte des poids, sauf si
 member-weights-in-categories = Seuls les votes de catégorie { $categories } tiennent compte des poids, sauf si les votants dépensent des crédits ou si les règles d’une assemblée le prévoient.
 member-you-not-voted = Vous n’avez pas participé à ces votes ouverts. Leur quorum reste inchangé.
 member-they-not-voted = Cette personne n’a pas participé à ces votes ouverts. Cela n’abaisse pas le quorum, et un vote peut se terminer aussitôt s’il n’attend plus qu’elle.
+member-this-also-ends = Cela met aussi fin à ce qui suit :
+member-ends-delegations = Le vote pour { $names }.
+member-ends-office = Une fonction dans l’assemblée { $meeting }. Sans président ni suppléant, un responsable ne peut qu’y mettre fin.
+member-ends-proxies = Les procurations de { $names } pour l’assemblée { $meeting }.
+member-ends-draft = Le droit de soumettre le brouillon { $draft }. Un responsable ou un gestionnaire peut le reprendre.
+member-ends-invitations = Invitations encore ouvertes : { $count }.
 member-their-delegate-counts = son délégué ne compte pour elle que s’il a déjà voté.
 member-you-only-owner = Il n’y a pas d’autre responsable que vous. Sans responsable, aucun membre ne pourrait attribuer des rôles, retirer quelqu’un ou examiner un recours.
 member-first-open-members = Ouvrez d’abord <a>Membres</a> et nommez une autre personne responsable.
@@ -1674,6 +1686,7 @@ outcome-approved = Approuvée
 outcome-arbiter = En arbitrage
 outcome-stopped-review = Interrompue pour examen
 outcome-too-few-voted = Trop peu de votants
+outcome-too-few-supporters = Trop peu de soutiens
 outcome-no-decision = Pas de décision
 outcome-never-opened = Vote jamais ouvert
 outcome-under-appeal = { $words }, recours en cours
@@ -1770,6 +1783,7 @@ page-times-utc = Les heures sont en UTC.
 page-times-your-time-zone = Les heures sont celles de votre fuseau horaire.
 page-served-node = Page servie par le nœud { $node } du site { $cluster }.
 page-own-data = Ce nœud ne joint aucun meneur : il ne montre donc que ce qu’il a enregistré.
+page-entries-not-sent = Cette page contient des saisies de votre part qui ne sont pas encore envoyées.
 
 ## picker
 
@@ -1825,6 +1839,7 @@ proof-your-browser-could = Votre navigateur n’a pas pu vérifier les signature
 proof-your-browser-does = Votre navigateur ne connaît pas les serveurs qui l’ont signé. Ils ont peut-être été remplacés après une panne. Demandez à la personne qui gère { $cluster } comment le vérifier.
 proof-takes-longer-than = C’est plus long que d’habitude. La page continue d’attendre.
 proof-save-files-count = Enregistrer les fichiers pour recompter vous-même
+proof-check-with-command = Pour les vérifier, enregistrez <a>le document de genèse</a> sous { $file }, puis lancez :
 
 ## proposal
 
@@ -1912,6 +1927,7 @@ propose-secret-vote-cannot-repeat = Un vote secret ne peut pas se répéter.
 propose-computer = celui de cet ordinateur
 propose-present = (actuellement { $needed } sur { $electors })
 propose-present-can-vote = Personnes pouvant voter actuellement : { $size }. Saisissez un nombre de 1 à { $size }, ou une part comme 50 %.
+propose-too-few-for-secrecy = Trop peu de personnes peuvent voter pour un vote secret : { $size }, et il en faut { $needed }.
 propose-write-how-many-must-vote = Indiquez combien doivent voter sous forme de part, par exemple 50 % ou 2/3.
 propose-you-can-only = Vous pouvez seulement exiger plus de votants que les règles. Saisissez au moins { $people } (nombre de personnes) ou { $percent } %, ou laissez vide.
 propose-you-can-only-ask = Vous pouvez seulement exiger plus de votants que les règles. Saisissez au moins { $percent } %, ou laissez vide.
@@ -2168,6 +2184,7 @@ refusal-logo-too-large = le logo est trop grand ; réduisez-le
 refusal-draft-not-found = ce contenu n’existe plus, ou vous n’avez pas le droit de le voir
 refusal-draft-deleted = ce contenu a été supprimé
 refusal-draft-forbidden = vous n’avez pas le droit de faire cette modification
+refusal-key-unknown-after-restore = le cluster ne connaît pas cette clé ; une restauration a perdu les clés ajoutées entre { $returned_to } et { $at }
 refusal-draft-too-large = { $found ->
     [one] c’est trop long ; cela ferait { $found } octet, et la limite est de { $max }
    *[other] c’est trop long ; cela ferait { $found } octets, et la limite est de { $max }
@@ -2896,6 +2913,7 @@ signing-this-was-not-accepted-refusal = Cela n’a pas été accepté : { $refu
 signing-browser-no-key-yours = Ce navigateur n’a aucune de vos clés.
 signing-browser-could-not = Ce navigateur n’a pas pu signer. Rechargez la page, ou utilisez un autre navigateur.
 signing-sending = Envoi…
+signing-has-changed = Cela a changé pendant que la page était ouverte. <a>Vérifiez-le de nouveau.</a>
 signing-page-does-not = Cette page n’affiche pas ce que vous signeriez : rien n’a donc été signé. Rechargez la page. Si ce message revient, prévenez la personne qui gère { $cluster }.
 signing-browser-no-key = Ce navigateur n’a aucune de vos clés, ou quelqu’un d’autre l’utilise maintenant. Rien n’a été signé. Vérifiez <a>Vos clés</a>.
 signing-keep-page-open = Gardez cette page ouverte : l’envoi se fera dès qu’un nœud répondra.
@@ -3008,13 +3026,13 @@ time-day-days-left = { $days ->
 ## turnout
 
 turnout-enough-voted = Il y a assez de votants.
+turnout-quorum-but-supporters = Le quorum est atteint. Le vote est court : il peut encore échouer si le nombre de soutiens reste sous { $needed }.
 turnout-too-few-voted = Il y a trop peu de votants.
 turnout-one-more-more = { $missing ->
     [one] Il faut encore { $missing } votant pour que le résultat soit valable.
    *[other] Il faut encore { $missing } votants pour que le résultat soit valable.
   }
 turnout-voting-ended = Le vote est terminé.
-turnout-see-result = Voir le résultat
 turnout-voting-stays-open = Le vote reste ouvert jusqu’à son échéance, car les personnes dont le délégué a voté peuvent encore voter elles-mêmes.
 turnout-voting-stays-open-until = Le vote reste ouvert jusqu’à son échéance, car les personnes dont le délégué a voté peuvent encore voter elles-mêmes : { $awaited }.
 turnout-nobody-sees-count = Personne ne voit le décompte avant la fin du vote.

@@ -56,14 +56,19 @@ impl Site {
         });
     }
 
-    /// Saves a snapshot, destroys all nodes except for the keys of their seats, and restores them.
-    pub async fn restore(&mut self) {
-        let folder = self.cluster.dir.path().to_owned();
-        let snapshot = folder.join("state.snapshot").display().to_string();
+    /// Returns the path of the backup.
+    pub fn back_up(&self) -> String {
+        let snapshot = self.cluster.dir.path().join("state.snapshot").display().to_string();
         self.cluster.cli_ok(&["snapshot", "save", &snapshot]);
+        snapshot
+    }
+
+    /// Destroys all nodes except for the keys of their seats, and restores them.
+    pub async fn restore(&mut self, snapshot: &str) {
+        let folder = self.cluster.dir.path().to_owned();
         self.cluster.kill_all();
         let mut restore = Command::new(bin());
-        restore.args(["restore", &snapshot, "--operator"]);
+        restore.args(["restore", snapshot, "--operator"]);
         restore.arg(self.cluster.data().join("operator"));
         for id in self.cluster.ids() {
             let (node, key) = (self.cluster.node_dir(id), folder.join(format!("{id}.pem")));

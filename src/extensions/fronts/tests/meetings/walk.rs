@@ -133,7 +133,7 @@ impl Walk<'_> {
     async fn end(&mut self) {
         for (member, page, act) in [
             (CHAIR, "", "end_meeting"),
-            (SECRETARY, "/minutes", "draft_minutes"),
+            (SECRETARY, "/minutes", "revise_minutes"),
             (SECRETARY, "/minutes", "sign_minutes"),
             (CHAIR, "/minutes", "sign_minutes"),
         ] {

@@ -60,5 +60,5 @@ pub(super) async fn page(
     let authors: Vec<&AgentId> = copies.iter().map(|copy| &copy.author).collect();
     let page =
         KeptPage { names: Names::read(api, authors).await?, shown: request.parameter("copy"), copies, draft, shell };
-    Ok(notes::render(&page, Script::Discussing, request))
+    Ok(HtmlPage::render(request.language, 200, &page, Script::Discussing, None))
 }

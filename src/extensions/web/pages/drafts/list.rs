@@ -10,7 +10,6 @@ use super::{comment_count, shown_title, suggestion_count};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
-use crate::pages::live::{Live, SELDOM};
 use crate::pages::notes::read_beside;
 
 use crate::pages::text::shortened;
@@ -30,7 +29,6 @@ struct DraftsPage {
     shell: Shell,
     rows: Vec<DraftRow>,
     next: Option<String>,
-    live: Live,
 }
 
 #[derive(Template)]
@@ -95,7 +93,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'
     let page = DraftsPage {
         rows: DraftRow::read_all(api, found.drafts).await?,
         next: next.map(|cursor| link("/drafts", &[("cursor", Some(&cursor))])),
-        live: Live::every(SELDOM),
         shell,
     };
     Ok(HtmlPage::render(page.shell.language, 200, &page, Script::Discussing, None))

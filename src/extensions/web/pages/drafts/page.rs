@@ -33,6 +33,7 @@ struct DraftPage {
     /// `None` during a hidden or secret vote.
     supporters: Option<Supporters>,
     supports: bool,
+    can_take_over: bool,
     open_suggestions: NoteList,
     decided_suggestions: NoteList,
     comments: NoteList,
@@ -110,6 +111,7 @@ pub(super) async fn page(
     let page = DraftPage {
         preview: Description::new("", &draft.text),
         owner: names.of(&draft.owner),
+        can_take_over: draft.may.comment && draft.may.delete && !names.may_vote(&draft.owner),
         editors: draft.editors.iter().map(|id| names.of(id)).collect(),
         expires_on: draft.expiry().map(|at| TimeZone::UTC.to_datetime(at).date()),
         supporters: Supporters::read(api, draft.supporters.as_deref()).await?,
@@ -122,5 +124,5 @@ pub(super) async fn page(
         shell,
     };
     let script = if page.shell.signs { Script::Reading } else { Script::Drafting };
-    Ok(notes::render(&page, script, request))
+    Ok(HtmlPage::render(request.language, 200, &page, script, None))
 }

@@ -1,6 +1,6 @@
 //! The order of a meeting's items, and the words for their next steps.
 
-use aegis_answers::meetings::{ItemAnswer, MeetingAnswer, MeetingQuorum, MeetingStatus};
+use aegis_answers::meetings::{ItemAnswer, MeetingAnswer, MeetingQuorum};
 use aegis_language::{Text, t};
 use aegis_ledger::query::{ItemObstacle, ItemStep};
 use aegis_ledger::{ProposalNo, Status};
@@ -27,7 +27,7 @@ pub(super) struct Agenda<'m>(pub(super) &'m MeetingAnswer);
 
 impl<'m> Agenda<'m> {
     pub(super) fn goes_on(self) -> bool {
-        !matches!(self.0.status.known(), Some(MeetingStatus::Over | MeetingStatus::CalledOff))
+        super::goes_on(self.0)
     }
 
     pub(super) fn item(self, no: ProposalNo) -> Option<&'m ItemAnswer> {

@@ -150,6 +150,9 @@ fn typed_plan(fields: &ProposalFields) -> Result<PlanMeeting, Text> {
         officer("secretary").ok_or(t!("meeting-choose-secretary"))?,
         officer("deputy"),
     );
+    if chair == secretary || deputy.as_ref().is_some_and(|it| *it == chair || *it == secretary) {
+        return Err(t!("meeting-officers-must-differ"));
+    }
     Ok(PlanMeeting { title, place, starts_at: time(start), ends_at: time(end), chair, secretary, deputy })
 }
 

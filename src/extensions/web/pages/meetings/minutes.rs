@@ -5,9 +5,9 @@ use aegis_answers::proposals;
 use aegis_crypto::Digest;
 use aegis_explain::meeting::meeting_rules;
 use aegis_language::{Text, ToText, t};
-use aegis_ledger::acts::{DraftMinutes, SignMinutes};
+use aegis_ledger::acts::{DraftMinutes, ReviseMinutes, SignMinutes};
 use aegis_ledger::meetings::{NAME_SUBJECT, NOTES_SUBJECT};
-use aegis_ledger::{AgentId, LedgerTime, without_salt};
+use aegis_ledger::{Act, AgentId, LedgerTime, without_salt};
 use askama::Template;
 
 use super::ReaderRights;
@@ -38,6 +38,7 @@ struct MinutesPage {
     votes: Vec<MinutedVote>,
     /// `None` unless the reader can write a draft.
     draft: Option<SigningForm>,
+    salt: Digest,
     sign: Option<SigningButton>,
     refusal: Option<Text>,
 }
@@ -176,12 +177,19 @@ pub(super) async fn page(
         ReaderRights::of(&shell, &meeting).keeps_minutes && meeting.status == MeetingStatus::Over && signers.len() < 2;
     let has_signed = signers.iter().any(|signer| shell.reader.as_deref() == Some(signer.as_str()));
     let unsigned = meeting.minutes.as_ref().filter(|_| is_open && !has_signed);
-    let draft = DraftMinutes { meeting: id, salt: random_salt()?, notes: None };
+    let (salt, replaces) = (random_salt()?, meeting.minutes.as_ref().map(|it| it.digest));
+    let draft: Act = if shell.level.protects_meetings() {
+        ReviseMinutes { meeting: id, salt, replaces, signed: !signers.is_empty(), notes: None }.into()
+    } else {
+        DraftMinutes { meeting: id, salt, notes: None }.into()
+    };
     let page = MinutesPage {
         adoption: (adoption.votes.total, adoption.electorate_size.unwrap_or(0)),
-        draft: is_open.then(|| SigningForm::of_act(draft, here())),
+        draft: is_open.then(|| SigningForm::of_act(draft, here()).requiring("salt").saving("save-minutes")),
+        salt,
         sign: unsigned.map(|it| {
             SigningForm::of_act(SignMinutes { meeting: id, digest: it.digest }, here())
+                .saving("sign-minutes")
                 .button(t!("meeting-sign-minutes"))
         }),
         refusal: refusal(request),

@@ -13,16 +13,17 @@ mod projector;
 mod proxy;
 mod room;
 
-use aegis_answers::meetings::{self, AttendeeAnswer, MeetingAnswer, MeetingSummary};
+use aegis_answers::meetings::{self, AttendeeAnswer, MeetingAnswer, MeetingStatus, MeetingSummary};
 use aegis_ledger::Role;
 
 use crate::api::{Api, ApiError, read};
 use crate::page::HtmlPage;
+use crate::pages::NewsSubject;
 use crate::request::BrowserRequest;
 use crate::shell::Shell;
 pub(super) use list::MeetingRow;
 pub(super) use note::MeetingNote;
-pub(super) use room::progress;
+pub(super) use room::news;
 
 /// Renders a page under `/meetings`. `rest` is the path after that.
 pub(super) async fn respond(
@@ -39,6 +40,7 @@ pub(super) async fn respond(
     };
     let meeting = read(api, meetings::READ.of(id)).await?;
     shell.visit(api, meeting.space.as_ref()).await?;
+    shell.follow(NewsSubject::Meeting(meeting.meeting_id), room::stage(&meeting));
     match page {
         "" => page::page(api, shell, meeting, request).await,
         "projector" => projector::page(api, shell, meeting).await,
@@ -87,6 +89,10 @@ async fn own_attendance(
     };
     let own = meetings::ATTENDANCE.of(meeting.meeting_id).with("agent", reader);
     Ok(read(api, own).await?.attendees.pop())
+}
+
+pub(super) fn goes_on(meeting: &MeetingSummary) -> bool {
+    !matches!(meeting.status.known(), Some(MeetingStatus::Over | MeetingStatus::CalledOff))
 }
 
 fn address_of(meeting: &MeetingAnswer) -> String {

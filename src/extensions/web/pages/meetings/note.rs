@@ -49,7 +49,7 @@ impl HtmlSafe for MeetingNote {}
 #[derive(Template)]
 #[template(
     ext = "html",
-    source = r#"<div class="notice" id="call" role="status" data-part>{% if let Some((id, title)) = self.0 %}<p class="slip good actions"><a class="button" href="/{{ id }}">{{ crate::t("meeting-vote") }}</a> <b>{{ title }}</b></p>{% endif %}</div>"#
+    source = r#"<div class="notice" id="call" role="status">{% if let Some((id, title)) = self.0 %}<p class="slip good actions"><a class="button" href="/{{ id }}">{{ crate::t("meeting-vote") }}</a> <b>{{ title }}</b></p>{% endif %}</div>"#
 )]
 pub(super) struct CallToVote(Option<(ProposalNo, Text)>);
 

@@ -9,18 +9,17 @@ use aegis_explain::meeting::{meeting_rules, title_of};
 use aegis_explain::time::duration;
 use aegis_language::{Text, t};
 use aegis_ledger::acts::{AcceptProxy, Attend, CallLast, CancelVote, EndMeeting, GiveNotice, OpenVote, RecordLot};
-use aegis_ledger::{Act, AgentId, SECRET_BALLOTS_MIN, Status};
+use aegis_ledger::{Act, AgentId, Role, SECRET_BALLOTS_MIN, Status};
 use askama::Template;
 
 use super::agenda::{Agenda, NextStep, is_unopened};
 use super::form::{SigningButton, SigningForm, render};
 use super::note::{CallToVote, item_title, lack_of_notice, lot_text, mark_of};
-use super::room::{LiveCount, PAUSE, last_vote, running_vote};
+use super::room::{LiveCount, last_vote, running_vote};
 use super::{ReaderRights, address_of, own_attendance};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
-use crate::pages::live::Live;
 use crate::pages::outcome::ProposalRow;
 use crate::pages::signed_form::refusal;
 use crate::people::Names;
@@ -46,7 +45,6 @@ struct MeetingPage {
     /// The result of the last vote, once it has one.
     result: Vec<ProposalRow>,
     count: LiveCount,
-    live: Live,
     refusal: Option<Text>,
 }
 
@@ -179,14 +177,17 @@ impl MeetingPage {
         own.holder.is_none() && own.holds.len() < self.meeting.rules.proxies as usize
     }
 
-    /// The chair's page has its own parts, and loads again when an item can open or no longer can.
-    fn follow_attendance(&mut self) {
-        let can_open = self.meeting.items.iter().filter(|it| matches!(self.next_step(it), Some(NextStep::Open)));
-        let can_open = Vec::from_iter(can_open.map(|it| self.too_few_for_secrecy(it).is_some()));
-        (self.live.feed, self.live.pause) = (None, Some(2 * PAUSE));
-        if let Some(stage) = &mut self.live.stage {
-            stage.name += &format!(" {can_open:?}");
-        }
+    fn holds_proxy(&self) -> bool {
+        self.own.as_ref().is_some_and(|own| !own.holds.is_empty())
+    }
+
+    fn is_abandoned(&self) -> bool {
+        self.is_to_come() && !self.meeting.deputy.iter().chain([&self.meeting.chair]).any(|id| self.names.may_vote(id))
+    }
+
+    fn can_end(&self) -> bool {
+        let stands_in = self.is_abandoned() && self.rights.takes_part && self.shell.has_role(Role::Owner);
+        (self.rights.presides || stands_in) && self.is_to_come() && self.running().is_none()
     }
 }
 
@@ -216,9 +217,8 @@ pub(super) async fn page(
     }
     tied.retain(|vote| ElectionOutcome::of(vote).is_some_and(|it| it.is_undecided()));
     let count = LiveCount::of(&meeting);
-    let mut page = MeetingPage {
+    let page = MeetingPage {
         result: ProposalRow::read_all(api, &shell, Vec::from_iter(decided)).await?,
-        live: count.live(&meeting).1,
         call: CallToVote::new(&meeting, rights, own.as_ref()),
         refusal: refusal(request),
         rights,
@@ -232,8 +232,5 @@ pub(super) async fn page(
         meeting,
         shell,
     };
-    if quorum.is_some() {
-        page.follow_attendance();
-    }
     Ok(render(&page, &page.shell))
 }

@@ -9,12 +9,11 @@ use askama::Template;
 
 use super::agenda::Agenda;
 use super::note::{changes_of, lot_text};
-use super::room::{LiveCount, PAUSE, last_vote, running_vote};
+use super::room::{LiveCount, last_vote, running_vote};
 use crate::api::{Api, ApiError, read};
 use crate::page::HtmlPage;
 use crate::pages::changes::ChangedWords;
 use crate::pages::count::CountView;
-use crate::pages::live::Live;
 use crate::pages::markdown::Description;
 use crate::pages::outcome::{Headline, minuted_result};
 use crate::people::Names;
@@ -30,7 +29,6 @@ struct ProjectorPage {
     meeting: MeetingAnswer,
     item: Option<ShownItem>,
     missing: Option<Text>,
-    live: Live,
 }
 
 struct ShownItem {
@@ -82,7 +80,6 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, meeting: MeetingAnswer) ->
     let page = ProjectorPage {
         item: ShownItem::read(api, &meeting).await?,
         missing: missing_voters(api, &meeting).await?,
-        live: Live { pause: Agenda(&meeting).goes_on().then_some(2 * PAUSE), ..Live::default() },
         meeting,
         shell,
     };

@@ -24,6 +24,8 @@ struct ProxyPage {
     meeting: MeetingAnswer,
     holder: Option<Person>,
     picker: Picker,
+    /// Whether the form was sent with nobody chosen.
+    lacks_holder: bool,
     refusal: Option<Text>,
 }
 
@@ -46,6 +48,7 @@ pub(super) async fn page(
     let page = ProxyPage {
         holder: holder.map(|id| names.of(id)),
         picker: Picker::read(api, &shell, HOLDER, request.form.unwrap_or_default()).await?.without(&reader),
+        lacks_holder: request.form.is_some_and(|form| HOLDER.chosen(form).is_empty() && !HOLDER.is_searching(form)),
         refusal: refusal(request),
         meeting,
         shell,

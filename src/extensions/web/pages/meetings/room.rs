@@ -1,8 +1,6 @@
 //! The live count of a meeting: the part of its page that all readers share.
 
-use std::time::Duration;
-
-use aegis_answers::meetings::{self, CurrentVote, MeetingAnswer, MeetingStatus};
+use aegis_answers::meetings::{self, CurrentVote, MeetingAnswer};
 use aegis_answers::proposals::{self, Proposal};
 use aegis_crypto::Digest;
 use aegis_language::{Language, Text, t};
@@ -12,15 +10,12 @@ use askama::filters::HtmlSafe;
 use crate::api::{Api, ApiError, read};
 use crate::moment::{Moment, time_left_in_meeting};
 use crate::page::HtmlPage;
-use crate::pages::live::{Live, PageStage, PartsFeed};
-
-pub(super) const PAUSE: Duration = Duration::from_millis(500);
 
 /// The number of those who are present or have voted, and the time that is left.
 #[derive(Template)]
 #[template(
     ext = "html",
-    source = r#"<div class="stack close" id="count" data-part><p><b>{{ words }}</b></p>{% if let Some(left) = left %}<p>{{ left }}</p>{% endif %}</div>"#
+    source = r#"<div class="stack close" id="count"><p><b>{{ words }}</b></p>{% if let Some(left) = left %}<p>{{ left }}</p>{% endif %}</div>"#
 )]
 pub(super) struct LiveCount {
     words: Text,
@@ -51,49 +46,23 @@ impl LiveCount {
             }),
         }
     }
-
-    /// Returns the version of the part, and the notice that keeps a page up to date. The page loads again for each new stage.
-    pub(super) fn live(&self, meeting: &MeetingAnswer) -> (String, Live) {
-        let short = |text: String| Digest::of(text).to_string().chars().take(16).collect::<String>();
-        let vote = meeting.vote.as_ref().map(|it| {
-            (it.proposal_id, it.round, it.is_decided, it.last_call_ends.is_some(), it.earliest_end.is_some())
-        });
-        let items = Vec::from_iter(
-            meeting
-                .items
-                .iter()
-                .map(|it| (it.proposal_id, &it.lot, it.replaced_by, super::note::mark_of(meeting, it).to_string())),
-        );
-        let stage = short(format!("{} {vote:?} {items:?} {:?}", meeting.status, meeting.minutes));
-        let version = short(format!("{stage}{self}"));
-        let goes_on = meeting.status != MeetingStatus::CalledOff
-            && meeting.minutes.as_ref().is_none_or(|it| it.signers.len() < 2);
-        let live = Live {
-            pause: goes_on.then_some(PAUSE),
-            feed: Some(PartsFeed { address: format!("/{}/progress", meeting.meeting_id), version: version.clone() }),
-            stage: Some(PageStage { name: stage, news: t!("meeting-meeting-gone"), link: t!("meeting-see-what-new") }),
-        };
-        (version, live)
-    }
 }
 
-#[derive(Template)]
-#[template(ext = "html", source = "{{ live }}{{ count }}")]
-struct SharedParts {
-    live: Live,
-    count: LiveCount,
+/// Differs whenever the meeting has gone on to something else.
+pub(super) fn stage(meeting: &MeetingAnswer) -> String {
+    let vote = (meeting.vote.as_ref())
+        .map(|it| (it.proposal_id, it.round, it.is_decided, it.last_call_ends.is_some(), it.earliest_end.is_some()));
+    Digest::of(format!("{} {vote:?}", meeting.status)).to_string().chars().take(16).collect()
 }
 
-/// Renders the parts that change, and returns them with their version.
-pub(in crate::pages) async fn progress(
+/// Returns the stage of a meeting, and its count.
+pub(in crate::pages) async fn news(
     api: &dyn Api,
     id: Digest,
     language: Language,
 ) -> Result<(String, HtmlPage), ApiError> {
     let meeting = read(api, meetings::READ.of(id).stale()).await?;
-    let count = LiveCount::of(&meeting);
-    let (version, live) = count.live(&meeting);
-    Ok((version, HtmlPage::part(language, &SharedParts { live, count })))
+    Ok((stage(&meeting), HtmlPage::part(language, &LiveCount::of(&meeting))))
 }
 
 /// Reads the vote that a meeting has opened last.

@@ -10,6 +10,7 @@ use aegis_ledger::{Name, PowerSource, ProposalNo, Role, Standing};
 use askama::Template;
 
 use super::delegating::{Delegators, GivenDelegation, OPEN_VOTES_SHOWN};
+use super::dependents::read_dependents;
 use super::history::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
 use crate::api::{Api, ApiError, read, read_if_visible};
@@ -172,6 +173,7 @@ struct RoleQuestion {
     allowed: Text,
     is_last_owner: bool,
     awaiting: Vec<AwaitingVote>,
+    dependents: Vec<Text>,
 }
 
 pub(super) async fn ask_about_role(
@@ -192,6 +194,10 @@ pub(super) async fn ask_about_role(
             Role::Reader => AwaitingVote::read_newest(api, id).await?,
             _ => Vec::new(),
         },
+        dependents: match role {
+            Role::Reader => read_dependents(api, &shell, &member.agent.agent_id).await?,
+            _ => Vec::new(),
+        },
         shell,
         member,
         role,
@@ -206,6 +212,7 @@ struct RemovalQuestion {
     member: ShownMember,
     is_last_owner: bool,
     awaiting: Vec<AwaitingVote>,
+    dependents: Vec<Text>,
 }
 
 /// An open vote in which a member has not voted.
@@ -244,6 +251,7 @@ pub(super) async fn ask_about_removal(api: &dyn Api, shell: Shell, id: &str) -> 
     let page = RemovalQuestion {
         is_last_owner: member.is_last_owner(api, &shell).await?,
         awaiting: AwaitingVote::read_newest(api, id).await?,
+        dependents: read_dependents(api, &shell, &member.agent.agent_id).await?,
         shell,
         member,
     };

@@ -43,6 +43,8 @@ struct CheckPage<'f> {
     budget: Option<String>,
     currency: Option<String>,
     settings: Vec<SettingRow>,
+    /// Says how the vote is decided if it opens with today's electors.
+    rules: Vec<Text>,
     /// A warning about secret votes.
     warning: Option<Text>,
     never_opens: Option<Text>,
@@ -72,7 +74,7 @@ pub(super) async fn page(
     mut draft: ProposalDraft,
     written_in: Option<&Draft>,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
-    let electors = if fields.has("quorum") { Electors::count(api, shell, fields).await? } else { None };
+    let electors = Electors::count(api, shell, fields).await?;
     if let Some(people) = quorum::people_in(&fields.number("quorum")) {
         match quorum::share_of(people, electors) {
             Ok(share) => draft.quorum = Some(share),
@@ -117,7 +119,9 @@ pub(super) async fn page(
     } else {
         (text, parsed)
     };
+    let is_secret = draft.settings.results == AnswerVisibility::Secret;
     let opening = Opening {
+        is_secret,
         document: &parsed,
         text: &text,
         policy,
@@ -125,9 +129,10 @@ pub(super) async fn page(
         at: draft.settings.opens_at.unwrap_or_else(Timestamp::now),
         electors,
     };
-    if let Err(error) = opening.check() {
-        return Ok(Err(error));
-    }
+    let rules = match opening.check().and_then(|()| opening.rules()) {
+        Ok(rules) => rules,
+        Err(error) => return Ok(Err(error)),
+    };
     let document: Value = serde_json::from_str(&text).expect("a document is JSON");
     let mut people = fields.all("who");
     if let Some(written_in) = written_in {
@@ -145,7 +150,6 @@ pub(super) async fn page(
     // The notice of a motion covers its amendments.
     let longest_s = meeting.and_then(|it| it.unnoticed_vote_max_s).filter(|_| !fields.has("amends"));
     let too_long = longest_s.is_some_and(|longest_s| policy.voting_period_min_s > longest_s);
-    let is_secret = draft.settings.results == AnswerVisibility::Secret;
     let page = CheckPage {
         shell: shell.clone(),
         fields,
@@ -155,6 +159,7 @@ pub(super) async fn page(
         budget: draft.budget.map(written_sum),
         currency: document["content"]["currency"].as_str().map(str::to_owned),
         settings: settings.list(&names, shell.space(), usual_rule(policy, &counting)),
+        rules,
         warning: is_secret.then(secret_warning),
         never_opens: too_long.then(|| t!("check-never-opens", duration = duration(policy.voting_period_min_s))),
         tier: tier.map(|tier| tier_text(&tier, None)),

@@ -19,6 +19,10 @@ pub(in crate::pages) async fn read_draft(api: &dyn Api, shell: &Shell, id: &str)
 
 pub(in crate::pages) fn fill(fields: &mut ProposalFields, draft: &Draft) {
     set_texts(fields, draft);
+    fields.set("draft-settings", settings_of(draft));
+    for name in ["kind", "ranking", "majority", "period"] {
+        fields.set(name, "");
+    }
     match draft.method.as_deref() {
         None => {}
         Some(method) if words(KINDS, method).is_some() => fields.set("kind", method),
@@ -31,6 +35,11 @@ pub(in crate::pages) fn fill(fields: &mut ProposalFields, draft: &Draft) {
     if let Some(period_s) = draft.period_s {
         fields.set("period", period_s);
     }
+}
+
+/// The form carries these settings along, so that a later change of them is noticed. `scripts/proposing.js` writes the same.
+pub(super) fn settings_of(draft: &Draft) -> String {
+    format!("{} {}", draft.method.as_deref().unwrap_or_default(), draft.period_s.unwrap_or(0))
 }
 
 /// Replaces the texts that a form has brought, so that the owner checks the draft as it is now.

@@ -22,7 +22,7 @@ pub(super) fn people_in(typed: &str) -> Option<u64> {
 
 /// The number of those who could vote on a proposal if it opened now.
 #[derive(Clone, Copy)]
-pub(super) struct Electors(u64);
+pub(super) struct Electors(pub(super) u64);
 
 impl Electors {
     /// Returns `None` if the reader may not list them.

@@ -1,9 +1,10 @@
 //! Runs the ledger's checks on a new proposal, and says each refusal at the field that has caused it.
 
+use aegis_answers::results::{Counting, VoteRule};
 use aegis_explain::time::duration;
 use aegis_explain::{category_name, share_of_policy};
 use aegis_language::{Text, t};
-use aegis_ledger::{Category, Deadline, Document, LedgerTime, Level, Policy, Refusal};
+use aegis_ledger::{Category, Deadline, Document, LedgerTime, Level, Policy, Refusal, SECRET_BALLOTS_MIN};
 use jiff::Timestamp;
 
 use super::fields::FieldError;
@@ -15,6 +16,7 @@ pub(super) struct Opening<'a> {
     pub(super) policy: &'a Policy,
     pub(super) level: Level,
     pub(super) at: Timestamp,
+    pub(super) is_secret: bool,
     pub(super) electors: Option<Electors>,
 }
 
@@ -33,6 +35,22 @@ impl Opening<'_> {
             let general = || FieldError::of_refusal(&refusal);
             self.at_field(&refusal).unwrap_or_else(general)
         })
+    }
+
+    /// Says how the vote is decided, in the words of its own page. A meeting has its own rules.
+    pub(super) fn rules(&self) -> Result<Vec<Text>, FieldError> {
+        let counting = self.document.counting();
+        let Some(Electors(size)) = self.electors.filter(|_| counting.later.meeting.is_none()) else {
+            return Ok(Vec::new());
+        };
+        if self.is_secret && size < SECRET_BALLOTS_MIN {
+            let text = t!("propose-too-few-for-secrecy", needed = SECRET_BALLOTS_MIN, size);
+            return Err(FieldError { field: "results", text });
+        }
+        let terms = self.document.expected_terms(self.policy, self.level, self.time(), size);
+        let terms = terms.map_err(|refusal| FieldError::of_refusal(&refusal))?;
+        let rules = aegis_explain::rules(&VoteRule::from(&terms), Counting::of(&terms.counting).as_ref());
+        Ok(rules.into_iter().map(Text::figures).collect())
     }
 
     fn time(&self) -> LedgerTime {

@@ -1,15 +1,10 @@
-// The form for a comment on a draft or a proposal. What is typed into it survives a reload.
+// The form for a comment on a draft or a proposal.
 
-import { Refused } from '../../../../../clients/js/errors.js';
-import { onSubmit, refreshParts, sendChange } from '../changing.js';
-import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
-import { pause } from '../requests.js';
-import { UnsentStore } from '../unsent.js';
+import { onSubmit, sendChange } from '../changing.js';
+import { refresh } from '../following.js';
+import { forgetTyped, keepValue, keptValue } from '../typed.js';
 
 /** @typedef {{ about: string, reply?: string, passage?: () => object | undefined }} CommentTarget */
-
-// A thread that a node refuses to show is asked for again after this time.
-const REFUSED_PAUSE_MS = 30_000;
 
 const commentField = /** @type {HTMLTextAreaElement | null} */ (document.querySelector('#comment'));
 const commentAbout = document.getElementById('comment-about');
@@ -29,31 +24,19 @@ function setCommentTarget(target) {
  */
 export function commentOn(target) {
   setCommentTarget(target);
-  commentField?.dispatchEvent(new Event('input'));
+  commentField?.dispatchEvent(new Event('input', { bubbles: true }));
   commentField?.focus();
 }
 
 /** @param {HTMLTextAreaElement} field */
 function enableComments(field) {
-  const store = new UnsentStore('comment');
   // A comment keeps its id until it is changed, so it is added once even if it is sent again after a reload.
-  let id = crypto.randomUUID();
-  const keep = () => {
-    const target = commentTarget?.reply ? commentTarget : undefined;
-    return store.keep(field.value && { id, text: field.value, target });
-  };
+  let { id = crypto.randomUUID(), replyTarget } = keptValue('comment') ?? {};
+  setCommentTarget(replyTarget);
   field.addEventListener('input', () => {
-    id = crypto.randomUUID();
-    keep().catch(console.error);
+    [id, replyTarget] = [crypto.randomUUID(), commentTarget?.reply ? commentTarget : undefined];
+    keepValue(/** @type {HTMLFormElement} */ (field.form), 'comment', { id, replyTarget });
   });
-  store.inherit((record) => {
-    if (!field.value) {
-      ({ id } = record);
-      setCommentTarget(record.target);
-    }
-    field.value = [...new Set([record.text, field.value])].filter(Boolean).join('\n\n');
-    return keep();
-  }).catch(console.error);
   commentAbout?.querySelector('button')?.addEventListener('click', () => commentOn());
   addEventListener('click', ({ target }) => {
     const { reply, about = '' } = /** @type {HTMLElement} */ (target).dataset ?? {};
@@ -69,32 +52,12 @@ function enableComments(field) {
     if (answer) {
       field.value = '';
       setCommentTarget(undefined);
-      await keep().finally(refreshParts);
+      forgetTyped(form);
+      await refresh();
     }
   });
-}
-
-/**
- * Keeps the thread of a proposal up to date.
- * @param {HTMLElement} thread
- */
-async function followThread({ dataset }) {
-  let { version = '' } = dataset;
-  for (;;) {
-    if (document.hidden) {
-      await new Promise((resolve) => { document.addEventListener('visibilitychange', resolve, { once: true }); });
-    }
-    try {
-      ({ version } = await draftRequest(`GET ${dataset.thread}?${new URLSearchParams({ after: version, wait: '25s' })}`));
-      refreshParts();
-    } catch (error) {
-      console.error(error);
-      await pause(error instanceof Refused ? REFUSED_PAUSE_MS : DRAFT_RETRY_MS);
-    }
-  }
 }
 
 if (commentField) {
   enableComments(commentField);
 }
-document.querySelectorAll('[data-thread]').forEach((thread) => followThread(/** @type {HTMLElement} */ (thread)));

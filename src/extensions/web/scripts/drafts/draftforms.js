@@ -1,6 +1,9 @@
 // The forms that start a draft, choose its editors, and keep a copy of it.
 
-import { onSubmit, refreshParts, sendChange } from '../changing.js';
+import { onSubmit, sendChange } from '../changing.js';
+import { refresh } from '../following.js';
+import { enhance } from '../patching.js';
+import { forgetTyped } from '../typed.js';
 
 /**
  * Starts a draft with what is typed into the form of a button. That is either only a title, or the form for a proposal.
@@ -20,18 +23,20 @@ function enableNewDraft(button) {
     const draft = await sendChange('POST /drafts', { id: crypto.randomUUID(), title, text, options, ...settings });
     button.ariaDisabled = null;
     if (draft) {
+      forgetTyped(button.form);
       location.assign(`/drafts/${draft.id}`);
     }
   });
 }
 
-document.querySelectorAll('[data-new-draft]').forEach((button) => enableNewDraft(/** @type {HTMLButtonElement} */ (button)));
+enhance('[data-new-draft]', enableNewDraft);
 
 onSubmit('[data-editors]', async (form) => {
   const [before = [], chosen = []] = ['before', 'editor'].map((name) => new FormData(form).getAll(name));
   // Only the difference is sent, so that a change from another device stays.
   const change = { add: chosen.filter((id) => !before.includes(id)), remove: before.filter((id) => !chosen.includes(id)) };
   if (await sendChange(`POST ${form.dataset.editors}/editors`, change)) {
+    forgetTyped(form);
     location.assign(form.dataset.editors ?? '');
   }
 });
@@ -39,6 +44,6 @@ onSubmit('[data-editors]', async (form) => {
 onSubmit('[data-keep]', async (form) => {
   if (await sendChange(`POST ${form.dataset.keep}`, { id: crypto.randomUUID(), name: new FormData(form).get('name') })) {
     form.reset();
-    refreshParts();
+    await refresh();
   }
 });

@@ -2,15 +2,15 @@
 // caret, and says where the text is saved.
 
 import { Refused } from '../../../../../clients/js/errors.js';
-import { refreshParts } from '../changing.js';
 import { commentOn } from './comments.js';
 import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
 import { DraftSession, FIELDS, typedTexts } from './draftsession.js';
+import { refreshIn } from '../following.js';
 import { say } from '../messages.js';
 import { showState } from '../reading.js';
 import { fillRefusal } from '../refusals.js';
 import { pause } from '../requests.js';
-import { rescue } from '../keys/rescued.js';
+import { rescue } from '../rescued.js';
 import { typedSplice } from './sharedtext.js';
 import { UnsentStore } from '../unsent.js';
 
@@ -57,8 +57,8 @@ class DraftEditor {
       request: draftRequest,
       show: (field, steps) => this.#show(field, steps),
       composing: () => this.#composing,
-      rescue: (text) => rescue(text).catch(console.error),
-      changed: refreshParts,
+      rescue,
+      changed: () => refreshIn(0),
     });
     FIELDS.forEach((field) => this.#listenTo(field));
     this.#listenToPage();
@@ -276,5 +276,4 @@ if (draftForm) {
 } else {
   // The draft was deleted.
   new UnsentStore('texts').inherit((record) => rescue(typedTexts(record))).catch(console.error);
-  new UnsentStore('comment').inherit((record) => rescue(record.text)).catch(console.error);
 }

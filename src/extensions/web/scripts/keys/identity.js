@@ -4,14 +4,16 @@
  * `genesis` is the genesis document of the cluster. `registrar` is the registrar's address, and empty if the browser does
  * not know it. `type` is the agent's type. `isSignedOut` is true if pages must not sign in by themselves. `code` is a
  * recovery code that the member has not confirmed yet. `checkedReplacement` is the time of the last replacement key after
- * which the member has checked their devices.
+ * which the member has checked their devices. `ownPair` is about to replace the key of a recovery code. `ballots` are the
+ * last ones that this browser has cast.
  *
  * While the browser joins, `link` is the digest of the link that it has used, `isInvited` tells an invitation from a
  * further device, and `isWaiting` says that the registrar has queued the key.
  * @typedef {{
  *   agent: string, cluster: string, genesis: string, pair: CryptoKeyPair, since: number, registrar: string,
  *   type: string, name?: string, isSignedOut?: boolean, code?: string, checkedReplacement?: string,
- *   link?: string, isInvited?: boolean, isWaiting?: boolean,
+ *   link?: string, isInvited?: boolean, isWaiting?: boolean, ownPair?: CryptoKeyPair,
+ *   ballots?: import('../restored.js').CastBallot[],
  * }} Identity
  */
 

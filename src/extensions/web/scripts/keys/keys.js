@@ -7,16 +7,18 @@ import { deviceStatement, pageFor, tellRegistrar, withRegistrar } from './device
 import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
 import { dateAndTime } from '../locale.js';
 import { say } from '../messages.js';
+import { replaceKeyIfCode } from './ownkey.js';
 import { signIn, signOut } from './pass.js';
 import { forgetPerson, rememberName, switchTo, updateIdentity } from '../members/people.js';
 import { showState } from '../reading.js';
 import { askRegistrar } from '../members/registrar.js';
+import { forgetTyped } from '../typed.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 /** @typedef {import('./devices.js').Device} Device */
 
 const page = /** @type {HTMLElement} */ (document.querySelector('[data-keys]'));
-const keyRows = /** @type {NodeListOf<HTMLElement>} */ (page.querySelectorAll('[data-kid]'));
+const keyRows = () => /** @type {NodeListOf<HTMLElement>} */ (page.querySelectorAll('[data-kid]'));
 
 /**
  * Fills a list with copies of the template that it begins with.
@@ -55,7 +57,7 @@ function describeDevice(row, { name, is_code: isCode, is_replacement: isReplacem
  * @param {{ devices: Device[] }} listed
  */
 function showDevices(identity, { devices }) {
-  for (const row of keyRows) {
+  for (const row of keyRows()) {
     const device = devices.find(({ kid }) => kid === row.dataset.kid);
     if (device) {
       describeDevice(row, device);
@@ -63,6 +65,7 @@ function showDevices(identity, { devices }) {
     onClick(row, 'rename', async ({ form }) => {
       const name = new FormData(form ?? undefined).get('name');
       showDevices(identity, await askRegistrar(identity, '/devices/name', { kid: row.dataset.kid, name }));
+      forgetTyped(form ?? undefined);
       form?.closest('details')?.removeAttribute('open');
     });
   }
@@ -108,6 +111,10 @@ async function enableDevices(identity, ownKid) {
   showIf(page, 'unsaved-code', identity.code);
   let listed = await askRegistrar(identity, '/devices/list');
   await updateIdentity(identity.agent, { registrar: identity.registrar });
+  if (await replaceKeyIfCode(identity, listed.devices)) {
+    location.reload();
+    return;
+  }
   if (listed.devices.some((/** @type {Device} */ { kid, name }) => kid === ownKid && !name)) {
     listed = await askRegistrar(identity, '/devices/name', { kid: ownKid, name: deviceName() });
   }
@@ -136,7 +143,7 @@ async function showPeople() {
   });
 }
 
-async function enableKeys() {
+async function enableKeys(isFirstTime = true) {
   await rememberName(page);
   await showPeople();
   const identity = await readIdentity();
@@ -166,13 +173,13 @@ async function enableKeys() {
     notice.hidden = true;
   });
   const { kid } = await Key.fromPair(identity.pair);
-  for (const row of keyRows) {
+  for (const row of keyRows()) {
     showIf(row, 'own', row.dataset.kid === kid);
     showIf(row, 'revokes', row.dataset.kid !== kid);
   }
   const member = withRegistrar(identity, page.dataset.keys);
   if (member) {
-    showState(page, 'has-key');
+    if (isFirstTime) showState(page, 'has-key');
     await enableDevices(member, kid).catch((error) => {
       showState(page, identity.registrar ? 'has-key' : 'has-key no-registrar');
       // Where the usual address was only a guess, the form for the right one says enough.
@@ -184,3 +191,4 @@ async function enableKeys() {
 }
 
 enableKeys().catch(showProblem);
+document.addEventListener('refreshed', () => enableKeys(false).catch(console.error));

@@ -15,7 +15,7 @@ const CLOCK_ERROR_MS_MAX = 240_000;
 const SIGNED_IN_AT = 'aegis-signed-in-at';
 
 // A node refuses a read with one of these statuses if the pass has expired.
-export const DENIED = [401, 403, 404];
+const DENIED = [401, 403, 404];
 
 let passRenewedAt = 0;
 /** @type {Promise<boolean> | undefined} */
@@ -29,7 +29,7 @@ export const isClockWrong = (answer) => Math.abs(clockDifference(answer)) > CLOC
  * Fails if no node can tell.
  * @param {Identity} identity
  */
-export async function signIn({ agent, cluster, pair }) {
+export async function signIn({ agent, cluster, pair, since }) {
   const key = await Key.fromPair(pair);
   const iat = Math.floor(Date.now() / 1000);
   const pass = await key.sign('aegis-read+jws', {
@@ -38,8 +38,12 @@ export async function signIn({ agent, cluster, pair }) {
   const answer = await postJson('/sign-in', { pass });
   if (answer.status === 401) {
     // A proxy's refusal may be no JSON.
-    if ((await answer.json().catch(() => ({}))).reason === 'member_removed') {
+    const { reason, arguments: restore } = await answer.json().catch(() => ({}));
+    if (reason === 'member_removed') {
       return 'removed';
+    }
+    if (reason === 'key_unknown_after_restore' && Date.parse(restore.returned_to) < since && since < Date.parse(restore.at)) {
+      return 'restored';
     }
     return isClockWrong(answer) ? 'clock' : 'unknown-key';
   }
@@ -49,7 +53,10 @@ export async function signIn({ agent, cluster, pair }) {
   return undefined;
 }
 
-export const signOut = () => postJson('/sign-out', {});
+export function signOut() {
+  sessionStorage.clear();
+  return postJson('/sign-out', {});
+}
 
 /**
  * @param {string} path
@@ -121,6 +128,7 @@ export async function recogniseReader() {
   root.toggleAttribute('data-shared', (await readIdentities(OTHER_PERSON)).length > 0);
   if (identity && (identity.isSignedOut || root.dataset.reader === identity.agent)) {
     sessionStorage.removeItem(SIGNED_IN_AT);
+    showNotice(identity.isSignedOut ? 'signed-out' : undefined);
     if (document.querySelector('[data-notice=replaced]')?.getAttribute('data-time') !== identity.checkedReplacement) {
       showNotice('replaced');
     }

@@ -1,6 +1,7 @@
 // Tells a member on the first page that a new key waits, or that their only key may get lost.
 
 import { readerIdentity } from './identity.js';
+import { replaceKeyIfCode } from './ownkey.js';
 import { showNotice } from './pass.js';
 import { askRegistrar } from '../members/registrar.js';
 
@@ -16,6 +17,7 @@ async function remindOfKeys() {
   if (identity.registrar.startsWith(`${location.origin}/`)) {
     /** @type {{ devices: import('./devices.js').Device[] }} */
     const { devices } = await askRegistrar(identity, '/devices/list');
+    await replaceKeyIfCode(identity, devices);
     if (devices.some(({ from }) => from)) {
       showNotice('new-key');
     }

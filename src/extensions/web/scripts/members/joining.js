@@ -6,6 +6,7 @@ import { enableCopying, fillIn, onClick, showIf } from '../controls.js';
 import { askAboutKey, pageFor, registration, tellRegistrar, USUAL_REGISTRAR } from '../keys/devices.js';
 import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from '../keys/identity.js';
 import { dateAndTime } from '../locale.js';
+import { replaceCodeKey } from '../keys/ownkey.js';
 import { isClockWrong, signIn } from '../keys/pass.js';
 import { forgetJoining, rememberName, saveJoining, switchTo } from './people.js';
 import { keyFault, surroundingApp } from '../preflight.js';
@@ -41,6 +42,8 @@ async function run(step) {
 
 /** @param {() => Promise<string>} step */
 function start(step) {
+  // A second tap must not hit what would move up from below.
+  page.style.minHeight = `${page.offsetHeight}px`;
   showState(page, 'working');
   return run(step);
 }
@@ -98,6 +101,9 @@ async function welcome(identity) {
   const code = isInvited && !isKept && await needsCode(identity) ? newCode() : undefined;
   await switchTo({ agent, cluster, genesis, pair, since, registrar, name, type, code });
   await forgetJoining(identity);
+  if (opened.pathname === '/recover' && registrar) {
+    await replaceCodeKey(identity);
+  }
   return goOn(isInvited ? codePage(identity) : '/');
 }
 
@@ -246,7 +252,7 @@ async function openLink(site, link) {
 }
 
 /**
- * Makes the key of a recovery code the key of this browser.
+ * Lets this browser in with a recovery code.
  * @param {Site} site
  * @param {FormData} form
  */

@@ -1,7 +1,9 @@
 // Lets the list of a picker follow what is typed into its search field. The chosen people stay in the list.
 
 import { localise } from '../locale.js';
+import { enhance } from '../patching.js';
 import { pause, requestPage } from '../requests.js';
+import { keptChoices } from '../typed.js';
 
 // The search waits for a pause in typing of this length.
 const TYPING_MS = 150;
@@ -21,10 +23,25 @@ function showMatches(picker, found) {
     }
   }
   picker.querySelector('[role=status]')?.replaceChildren(found.querySelector('[role=status]')?.textContent ?? '');
-  localise(picker);
+  picker.querySelectorAll('time').forEach(localise);
 }
 
-for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-picker]'))) {
+/**
+ * Lists the people whom the reader had found and chosen before the page was loaded again.
+ * @param {HTMLElement} picker
+ */
+async function showKept(picker) {
+  const listed = [...picker.querySelectorAll('input')].map(({ value }) => value);
+  const missing = keptChoices(picker.dataset.picker ?? '').filter((id) => !listed.includes(id));
+  const query = new URLSearchParams([...missing.map((id) => ['person', id]), ['without', picker.dataset.excluded ?? '']]);
+  const answer = missing.length > 0 && await requestPage(`/people?${query}`);
+  if (answer && answer.status === 200) {
+    showMatches(picker, answer.response);
+  }
+}
+
+enhance('[data-picker]', (/** @type {HTMLElement} */ picker) => {
+  showKept(picker);
   const search = /** @type {HTMLInputElement} */ (picker.querySelector('[type=search]'));
   picker.querySelector('button')?.remove();
   search.addEventListener('keydown', (event) => event.key === 'Enter' && event.preventDefault());
@@ -39,4 +56,4 @@ for (const picker of /** @type {NodeListOf<HTMLElement>} */ (document.querySelec
       showMatches(picker, found);
     }
   });
-}
+});

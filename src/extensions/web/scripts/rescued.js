@@ -1,6 +1,6 @@
-// Shows text that could not be saved in a draft, until its writer removes it from this browser.
+// Shows text that could not be saved, until its writer removes it from this browser.
 
-import { UnsentStore } from '../unsent.js';
+import { UnsentStore } from './unsent.js';
 
 const rescuedBox = /** @type {HTMLElement} */ (document.getElementById('rescued'));
 const rescuedText = /** @type {HTMLElement} */ (rescuedBox.querySelector('pre'));
@@ -10,7 +10,7 @@ const rescuedStore = new UnsentStore('rescued');
 function showRescued(text) {
   rescuedText.textContent = text;
   rescuedBox.hidden = !text;
-  return rescuedStore.keep(text);
+  return rescuedStore.keep(text).catch(console.error);
 }
 
 /** @param {string} text */
@@ -21,4 +21,6 @@ export function rescue(text) {
 }
 
 rescuedBox.querySelector('button')?.addEventListener('click', () => showRescued(''));
-rescuedStore.inherit(rescue).catch(console.error);
+if (globalThis.isSecureContext) {
+  rescuedStore.inherit(rescue).catch(console.error);
+}

@@ -1,7 +1,7 @@
-//! The turnout of open votes and the picture of the cluster, for pages that refresh them.
+//! The news for which open pages wait.
 //!
-//! A node renders the turnout of a vote once after each change, and sends it to all pages that wait for it and have the
-//! same rights. So 10,000 open pages cost one rendering for each new vote.
+//! A node renders the news about a subject once after each change, and sends them to all pages that wait for them and have
+//! the same rights. So 10,000 open pages of a vote cost one rendering for each new ballot.
 
 use std::collections::HashMap;
 use std::net::{IpAddr, Ipv4Addr};
@@ -9,12 +9,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_api::front::PageReader;
-use aegis_crypto::Digest;
 use aegis_http::RequestSource;
 use aegis_language::Language;
-use aegis_ledger::ProposalNo;
 use aegis_locks::Mutex;
-use aegis_web::{ApiError, CLUSTER_PAGE, HtmlPage};
+use aegis_web::{ApiError, HtmlPage, NewsSubject};
 use http::request::Parts;
 use tokio::sync::watch;
 
@@ -26,28 +24,26 @@ const WAIT_MAX: Duration = Duration::from_secs(25);
 const REREAD_INTERVAL: Duration = Duration::from_secs(5);
 /// The interval for a meeting, whose attendance changes without events.
 const MEETING_INTERVAL: Duration = Duration::from_millis(500);
-const CLUSTER_INTERVAL: Duration = Duration::from_secs(1);
+const LOG_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The last rendering, with its version. `None` until there is one.
 type Rendered = Option<Result<(String, HtmlPage), ApiError>>;
-/// The readers who share a rendering: those of the same vote with the same rights and language.
-type Audience = (String, String, Language);
+/// The readers who share a rendering: those of the same subject with the same rights and language.
+type Audience = (NewsSubject, String, Language);
 
 #[derive(Default)]
-pub(super) struct ProgressPages(Arc<Mutex<HashMap<Audience, watch::Sender<Rendered>>>>);
+pub(super) struct SharedNews(Arc<Mutex<HashMap<Audience, watch::Sender<Rendered>>>>);
 
-impl ProgressPages {
-    /// Waits until the turnout differs from the version that the reader has seen, and returns it.
-    pub(super) async fn next(&self, pages: &Pages, head: &Parts, id: &str, seen: &str) -> Result<HtmlPage, ApiError> {
-        if id != CLUSTER_PAGE && id.parse::<ProposalNo>().is_err() && id.parse::<Digest>().is_err() {
-            return Err(ApiError {
-                status: 404,
-                code: "not_found".to_owned(),
-                detail: "there is no such page".to_owned(),
-                reason: None,
-            });
-        }
-        let mut renderings = self.follow(pages, head, id.to_owned());
+impl SharedNews {
+    /// Waits until the news differ from the version that the reader has seen, and returns them.
+    pub(super) async fn next(
+        &self,
+        pages: &Pages,
+        head: &Parts,
+        subject: NewsSubject,
+        seen: &str,
+    ) -> Result<HtmlPage, ApiError> {
+        let mut renderings = self.follow(pages, head, subject);
         let is_new = |rendered: &Rendered| match rendered {
             None => false,
             Some(Ok((version, _))) => version != seen,
@@ -64,7 +60,7 @@ impl ProgressPages {
                 Err(ApiError {
                     status: 503,
                     code: "busy".to_owned(),
-                    detail: "the node could not read the turnout in time".to_owned(),
+                    detail: "the node could not read the news in time".to_owned(),
                     reason: None,
                 })
             },
@@ -73,7 +69,7 @@ impl ProgressPages {
     }
 
     /// Returns the renderings for the readers of this request, and starts to render if nobody follows them yet.
-    fn follow(&self, pages: &Pages, head: &Parts, id: String) -> watch::Receiver<Rendered> {
+    fn follow(&self, pages: &Pages, head: &Parts, subject: NewsSubject) -> watch::Receiver<Rendered> {
         // Shared parts contain nothing that only one reader may see, like an own hidden ballot.
         let reader = head.extensions.get::<PageReader>().map(|reader| {
             let mut read_access = reader.read_access.clone();
@@ -82,7 +78,9 @@ impl ProgressPages {
         });
         let rights = reader.as_ref().map(|reader| &reader.read_access);
         let language = language_of(head);
-        let audience = (id.clone(), format!("{rights:?}"), language);
+        // The news about the log are the same for the members of all spaces.
+        let rights = if subject == NewsSubject::Log { rights.is_some().to_string() } else { format!("{rights:?}") };
+        let audience = (subject, rights, language);
         let mut followed = self.0.lock();
         if let Some(sender) = followed.get(&audience) {
             return sender.subscribe();
@@ -97,15 +95,16 @@ impl ProgressPages {
         let api = OwnRoutes { routes: pages.routes.clone(), head: own };
         let (all, edge) = (Arc::clone(&self.0), Arc::clone(&pages.edge));
         tokio::spawn(async move {
-            let (changes, interval) = match id.parse() {
-                Ok(no) => (edge.changes_of(no), REREAD_INTERVAL),
-                Err(_) if id == CLUSTER_PAGE => (Arc::default(), CLUSTER_INTERVAL),
-                Err(_) => (Arc::default(), MEETING_INTERVAL),
+            let (changes, interval) = match subject {
+                NewsSubject::Vote(no) => (edge.changes_of(no), REREAD_INTERVAL),
+                NewsSubject::Meeting(_) => (Arc::default(), MEETING_INTERVAL),
+                NewsSubject::Log | NewsSubject::Cluster => (Arc::default(), LOG_INTERVAL),
             };
             loop {
                 let mut change = Box::pin(changes.notified());
                 change.as_mut().enable();
-                let rendered = aegis_web::progress(&api, &id, language).await;
+                let open_pages: usize = all.lock().values().map(watch::Sender::receiver_count).sum();
+                let rendered = subject.news(&api, language, open_pages.try_into().unwrap_or(u32::MAX)).await;
                 let has_failed = rendered.is_err();
                 sender.send_replace(Some(rendered));
                 if !has_failed {
@@ -114,7 +113,7 @@ impl ProgressPages {
                         () = tokio::time::sleep(interval) => {}
                         () = edge.stop_token().cancelled() => {}
                         // Each picture of the cluster is new, and answers all pages at once.
-                        () = sender.closed(), if id != CLUSTER_PAGE => {}
+                        () = sender.closed(), if subject != NewsSubject::Cluster => {}
                     }
                 }
                 let mut followed = all.lock();
