@@ -62,6 +62,11 @@ await button(owner, 'Check before you invite').click();
 await shown(owner, /^Line 4/);
 await button(owner, 'Back').click();
 
+await owner.getByLabel('Names').fill('Bo Ek (bo@example.org)');
+await button(owner, 'Check before you invite').click();
+await shown(owner, /^bo@example\.org$/);
+await button(owner, 'Back').click();
+
 // A name that is known needs a second answer.
 await owner.getByLabel('Names').fill('ann  lee');
 await button(owner, 'Check before you invite').click();

@@ -172,6 +172,7 @@ await aegis('agent', 'remove', resident.agent);
 const kept = await invite(manager, { name: 'Kept for later' });
 await aegis('agent', 'remove', manager.agent);
 await refused(join(kept.link), /not an owner or a manager/);
+assert.equal((await listed(owner, 'Kept for later')).state, 'expired');
 await refused(askRegistrar(manager, '/invitations/list'), { code: 'not_signed' });
 await join((await invite(owner, { name: 'Kept for later' })).link);
 

@@ -21,7 +21,9 @@ use crate::folder::invitees::INVITEES_MAX;
 use crate::invitations::owners::{INVITED_FOR, SpaceManager};
 use crate::invitations::roster::Roster;
 use crate::inviter::in_background;
-use crate::lists::{BYTES_MAX, ListPlan, MemberList, PlanRules, PlannedRow, RowStep, Understood};
+use crate::lists::{
+    BYTES_MAX, KnownPerson, ListPlan, MemberList, PlanRules, PlannedRow, RowStep, TypedPerson, Understood,
+};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
 use crate::server::mail_desk::MailQueuing;
@@ -42,14 +44,9 @@ pub(crate) struct TypedPeople {
     /// Whether to invite people although others with their names are known.
     #[serde(default)]
     namesakes: bool,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct TypedPerson {
-    name: String,
-    weight: Option<u32>,
-    email: Option<String>,
+    /// Whether to invite people who were removed. They get new ids.
+    #[serde(default)]
+    returning: bool,
 }
 
 #[derive(Deserialize)]
@@ -73,6 +70,7 @@ struct ListRequest {
     list: MemberList,
     confirm: bool,
     namesakes: bool,
+    returning: bool,
     is_typed: bool,
     /// The language of the invitations.
     mail_language: Language,
@@ -145,17 +143,6 @@ fn unreadable(error: impl ToText) -> JoinRefusal {
     refusal(StatusCode::UNPROCESSABLE_ENTITY, "unreadable_list", error.to_text())
 }
 
-/// Writes typed people as a list, so they get the same checks as uploaded ones.
-fn as_csv(people: &[TypedPerson]) -> String {
-    let quoted = |text: &str| format!("\"{}\"", text.replace('"', "\"\""));
-    let rows = people.iter().map(|person| {
-        let (name, email) = (quoted(&person.name), person.email.as_deref().map(quoted));
-        let weight = person.weight.map(|weight| weight.to_string());
-        format!("{name},{},{}\n", email.unwrap_or_default(), weight.unwrap_or_default())
-    });
-    format!("name,email,weight\n{}", rows.collect::<String>())
-}
-
 pub(crate) async fn typed(
     State(registrar): State<Arc<RegistrarServer>>,
     Extension(page_language): Extension<Language>,
@@ -164,9 +151,10 @@ pub(crate) async fn typed(
 ) -> Result<Json<ListOutcome>, JoinRefusal> {
     let manager = SpaceManager::of(&registrar, member).await?;
     let request = ListRequest {
-        list: MemberList::read(as_csv(&body.people).into(), None).map_err(unreadable)?,
+        list: MemberList::typed(&body.people).map_err(unreadable)?,
         confirm: body.confirm,
         namesakes: body.namesakes,
+        returning: body.returning,
         is_typed: true,
         mail_language: query.language,
         page_language,
@@ -204,6 +192,7 @@ pub(crate) async fn uploaded(
             list: list.map_err(unreadable)?,
             confirm: query.confirm,
             namesakes: false,
+            returning: false,
             is_typed: false,
             mail_language: query.language,
             page_language,
@@ -229,7 +218,10 @@ impl ListRequest {
         let (space, inviter) = (&manager.space, manager.inviter(registrar));
         let _turn = registrar.busy_spaces.enter(&space.id)?;
         let roster = inviter.roster(Some(&space.id)).await?;
-        let known = if self.namesakes { Vec::new() } else { roster.known() };
+        let mut known = if self.namesakes { Vec::new() } else { roster.known() };
+        if self.returning {
+            KnownPerson::forget_removed(&mut known);
+        }
         let rules = PlanRules {
             space: Some(space.id.clone()),
             adds_keys: false,
@@ -311,8 +303,6 @@ impl ListOutcome {
         is_typed: bool,
         language: Language,
     ) -> Self {
-        // Typed people have no row of headings.
-        let line = |line: u64| line.saturating_sub(is_typed.into());
         let count = |state| plan.rows.iter().filter(|row| RowState::of(row, roster) == state).count();
         let problems = plan.refused.iter().take(PROBLEMS_SHOWN_MAX);
         let people = plan.rows.iter().take(PEOPLE_SHOWN_MAX).enumerate();
@@ -320,7 +310,7 @@ impl ListOutcome {
             let (id, link) = links.get(place).cloned().flatten().unzip();
             let known = row.id.clone().filter(|_| row.step != RowStep::Invite);
             ShownPerson {
-                line: line(row.person.line),
+                line: row.person.line,
                 name: row.person.name.clone(),
                 weight: row.person.weight.unwrap_or(1),
                 email: row.person.mail.clone(),
@@ -331,7 +321,7 @@ impl ListOutcome {
             }
         });
         let understood = if is_typed { Vec::new() } else { sentences(&plan.understood) };
-        let problems = problems.map(|row| t!("registrar-problem-in-line", line = line(row.line), reason = row.reason));
+        let problems = problems.map(|row| t!("registrar-problem-in-line", line = row.line, reason = row.reason));
         let problems: Vec<_> = problems.collect();
         let translated = |texts: &[Text]| texts.iter().map(|text| text.in_language(language)).collect();
         Self {

@@ -2,6 +2,7 @@
 //!
 //! The ledger decides what they may ask for. The checks here protect what only the registrar has: names and links.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -18,6 +19,7 @@ use http::StatusCode;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
+use crate::invitations::roster::state_now;
 use crate::inviter::Inviter;
 use crate::keys::replacement::REPLACEMENT_FOR;
 use crate::refusal::{JoinRefusal, refusal};
@@ -122,8 +124,18 @@ pub(crate) async fn list(
     let page = invitations::LIST.target().largest_pages().with_some("cursor", body.cursor);
     let page = manager.client.read(&page).await?.value;
     let invitees = inviter.invitees(Some(&manager.space.id)).await?;
+    let latest = page.agents.iter().filter_map(|recorded| recorded.invitations.last());
+    let open = latest.filter(|entry| entry.state == InvitationState::Open);
+    let askers: BTreeSet<_> = open.filter_map(|entry| entry.asked_by.clone()).collect();
+    let mut managers = BTreeSet::new();
+    for asker in askers {
+        if registrar.registered(&asker).await?.is_some_and(|it| may_invite(&it.into_agent())) {
+            managers.insert(asker);
+        }
+    }
     let invitations = page.agents.into_iter().filter_map(|mut recorded| {
-        let (id, entry) = (recorded.agent_id, recorded.invitations.pop()?);
+        let (id, mut entry) = (recorded.agent_id, recorded.invitations.pop()?);
+        entry.state = state_now(&entry, &managers);
         let invitee = invitees.get(&id);
         Some(LatestInvitation {
             name: invitee.map(|invitee| invitee.name.clone()),

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use aegis_answers::Extensible;
 use aegis_answers::agents::Agent;
 use aegis_answers::invitations::{InvitationEntry, InvitationState};
 use aegis_crypto::Digest;
@@ -51,14 +52,23 @@ impl Roster {
     }
 
     fn works(&self, entry: &InvitationEntry) -> bool {
-        let asker = entry.asked_by.as_ref();
-        entry.state == InvitationState::Open && asker.is_none_or(|id| self.managers.contains(id))
+        state_now(entry, &self.managers) == InvitationState::Open
     }
 
     /// The number of people who can still join with their invitations.
     pub(crate) fn awaited(&self) -> usize {
         let latest = self.latest.values();
         latest.filter(|latest| latest.purpose == InvitationPurpose::Join && self.works(latest)).count()
+    }
+}
+
+/// The ledger refuses an open invitation whose inviter is no owner or manager any more, so it counts as expired.
+pub(crate) fn state_now(entry: &InvitationEntry, managers: &BTreeSet<AgentId>) -> Extensible<InvitationState> {
+    let is_orphaned = entry.asked_by.as_ref().is_some_and(|id| !managers.contains(id));
+    if is_orphaned && entry.state == InvitationState::Open {
+        InvitationState::Expired.into()
+    } else {
+        entry.state.clone()
     }
 }
 
@@ -164,5 +174,35 @@ impl Inviter<'_> {
             invitation = invitation.for_present_keys(self.client).await?;
         }
         Ok(DraftInvitation { invitation, fingerprint: Some(row.person.fingerprint()) })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use InvitationState::*;
+    use aegis_answers::Time;
+    use aegis_ledger::LedgerTime;
+
+    use super::*;
+
+    #[test]
+    fn an_invitation_works_only_while_its_inviter_may_invite() {
+        let managers = BTreeSet::from(["owner".parse().unwrap()]);
+        for (asker, recorded, listed) in
+            [(None, Open, Open), (Some("owner"), Open, Open), (Some("gone"), Open, Expired), (Some("gone"), Used, Used)]
+        {
+            let entry = InvitationEntry {
+                purpose: InvitationPurpose::Join.into(),
+                state: recorded.into(),
+                asked_by: asker.map(|id| id.parse().unwrap()),
+                created_at: Time(LedgerTime(0)),
+                expires_at: Time(LedgerTime(0)),
+                ended_at: None,
+                role: Role::Member.into(),
+                weight: 1,
+                digest: Digest::ZERO,
+            };
+            assert_eq!(state_now(&entry, &managers), listed, "{asker:?}");
+        }
     }
 }

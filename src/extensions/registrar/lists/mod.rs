@@ -13,9 +13,11 @@ mod read;
 #[cfg(test)]
 mod tests;
 mod text;
+mod typed;
 
 pub use columns::{ListColumn, Meaning};
 pub use error::{BYTES_MAX, ROWS_MAX, RefusedRow, RowFault, UnreadableList};
 pub use person::{ListedPerson, RowFingerprint};
 pub use plan::{KnownPerson, KnownState, ListPlan, PlanRules, PlannedRow, RowStep};
 pub use read::{MemberList, Understood};
+pub(crate) use typed::TypedPerson;

@@ -51,7 +51,7 @@ const fn is_east_asian(char: char) -> bool {
 
 pub(super) fn check(name: &str) -> Result<(), RowFault> {
     let has_cells = name.contains([';', '\t', '\n', '|'])
-        || (name.contains('@') && name.contains([',', '<']))
+        || (name.contains('@') && name.contains([',', '<', '(', '[']))
         || (name.starts_with('"') && name.matches('"').count() == 1);
     if name.chars().count() > NAME_CHARS_MAX {
         Err(RowFault::LongName)

@@ -114,6 +114,15 @@ impl From<&Agent> for KnownPerson {
     }
 }
 
+impl KnownPerson {
+    /// Lets a list invite removed members back. Their invitations are forgotten too.
+    pub(crate) fn forget_removed(known: &mut Vec<Self>) {
+        let removed = known.iter().filter(|person| person.state == KnownState::Removed);
+        let removed: HashSet<_> = removed.map(|person| person.id.clone()).collect();
+        known.retain(|person| !removed.contains(&person.id));
+    }
+}
+
 impl RowStep {
     pub const fn has_link(self) -> bool {
         matches!(self, Self::Invite | Self::InviteAgain | Self::AddKey)

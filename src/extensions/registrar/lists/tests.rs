@@ -59,6 +59,7 @@ fn names_are_found_in_every_usual_layout() {
         "Ann Lee,ann@x.org\nBen Ray,\n",
         "Ann Lee;Treasurer\nBen Ray;Member\n",
         "Ann Lee <ann@x.org>\nBen Ray <ben@x.org>\n",
+        "Ann Lee (ann@x.org)\nBen Ray (ben@x.org)\n",
         "Full name,Email\nAnn Lee,ann@x.org\nBen Ray,ben@x.org\n",
         "First Name,Last Name,E-mail\nAnn,Lee,ann@x.org\nBen,Ray,\n",
         "Last,First\nLee,Ann\nRay,Ben\n",
@@ -321,6 +322,42 @@ fn a_list_that_is_loaded_again_invites_nobody_twice() {
     }
     let removed = invite(&plan("Cy\n"), KnownState::Removed);
     assert_eq!(steps(&plan_with("Cy\n", &removed, &RULES)), "Removed p1");
+}
+
+#[test]
+fn a_removed_member_is_invited_back_on_request_and_nobody_else_twice() {
+    let text = "Ann\nCy\n";
+    let mut known = invite(&plan(text), KnownState::Invited);
+    known.push(KnownPerson { state: KnownState::Removed, ..known[1].clone() });
+    assert_eq!(steps(&plan_with(text, &known, &RULES)), "InviteAgain p1, Removed p2");
+    KnownPerson::forget_removed(&mut known);
+    assert_eq!(steps(&plan_with(text, &known, &RULES)), "InviteAgain p1, Invite -");
+}
+
+#[test]
+fn a_typed_line_is_one_person_with_its_address_or_is_marked() {
+    let lines = serde_json::json!([
+        {"name": "Ann Lee (ann@x.org)"},
+        {"name": "Ray, Ben"},
+        {"name": "Cy Fox, flat 3"},
+        {"name": "Di, Ed, Flo, Gus, Hal"},
+        {"name": "Ida Elm, Jo Fir"},
+        {"name": "Kim Oak", "email": "kim@x"},
+        {"name": "Lu Ash (lu@x.org) chair"},
+        {"name": "Ray, Ben"},
+    ]);
+    let people: Vec<TypedPerson> = serde_json::from_value(lines).unwrap();
+    let plan = MemberList::typed(&people).unwrap().plan(&[], &RULES);
+    let read = plan.rows.iter().map(|row| (row.person.line, &*row.person.name, row.person.mail.as_deref()));
+    assert_eq!(
+        Vec::from_iter(read),
+        [(1, "Ann Lee", Some("ann@x.org")), (2, "Ray, Ben", None), (3, "Cy Fox, flat 3", None)]
+    );
+    let marks = ["several people", "several people", "not a mail address", "not a single name", "line 2 seems"];
+    assert_eq!(Vec::from_iter(plan.refused.iter().map(|row| row.line)), [4, 5, 6, 7, 8]);
+    for (row, mark) in plan.refused.iter().zip(marks) {
+        assert!(row.reason.to_string().contains(mark), "{row:?}");
+    }
 }
 
 #[test]

@@ -56,9 +56,10 @@ pub(super) fn address(cell: &str) -> Option<&str> {
     is_address.then_some(address)
 }
 
-/// Splits `Ann <ann@example.org>`, as mail programs copy it.
+/// Splits `Ann <ann@example.org>`, as mail programs copy it, or `Ann (ann@example.org)`.
 pub(super) fn named_address(cell: &str) -> Option<(&str, &str)> {
-    let (name, address) = cell.strip_suffix('>')?.split_once('<')?;
+    let in_angles = || cell.strip_suffix('>')?.split_once('<');
+    let (name, address) = in_angles().or_else(|| cell.strip_suffix(')')?.rsplit_once('('))?;
     let name = name.trim().trim_matches('"');
     (address.contains('@') && !name.contains('@')).then_some((name, address.trim()))
 }

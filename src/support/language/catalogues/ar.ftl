@@ -891,6 +891,7 @@ invite-weight = الوزن { $weight }
 invite-table-shows-only = يعرض الجدول الصفوف الأولى فقط.
 invite-button = دعوة
 invite-these-other-people = هؤلاء آخرون بالأسماء نفسها
+invite-removed-back = دعوة الأعضاء المُزالين من جديد
 invite-back = رجوع
 invite-not-joined-yet = لم ينضموا بعد: { $waiting }
 invite-search-name = البحث بالاسم
@@ -2635,6 +2636,8 @@ registrar-name-missing = الاسم غير مذكور
 registrar-looks-like-title = يبدو «{ $cell }» عنوانًا أو مجموعًا أو ملاحظة؛ أزل الصف، أو أضف عنوان بريد أو معرّفًا إن كان عضوًا
 registrar-looks-like-title-heading = يبدو «{ $cell }» عنوانًا للقائمة أو لعمود؛ أزل الصف، أو اجعل عنوان العمود «Name»
 registrar-not-single-name = ليس «{ $cell }» اسمًا واحدًا؛ تأكد أن الصف يوافق عناوين الأعمدة
+registrar-several-names = يبدو أن «{ $cell }» عدة أشخاص؛ ضع كل شخص في سطر مستقل، أو اكتب الاسم دون فواصل
+registrar-not-an-address = ليس «{ $cell }» عنوان بريد؛ صحّحه أو احذفه
 registrar-name-damaged-letters = في الاسم «{ $name }» حروف تالفة؛ صحّحه، أو احفظ القائمة بصيغة xlsx
 registrar-name-longer-than = الاسم أطول من { $max ->
     [zero] { $max } حرف

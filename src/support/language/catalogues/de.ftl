@@ -793,6 +793,7 @@ invite-weight = Stimmgewicht { $weight }
 invite-table-shows-only = Die Tabelle zeigt nur die ersten Zeilen.
 invite-button = Einladen
 invite-these-other-people = Andere Personen gleichen Namens
+invite-removed-back = Entfernte Mitglieder wieder einladen
 invite-back = Zurück
 invite-not-joined-yet = Noch nicht beigetreten: { $waiting }
 invite-search-name = Nach Namen suchen
@@ -2326,6 +2327,8 @@ registrar-name-missing = der Name fehlt
 registrar-looks-like-title = „{ $cell }“ sieht aus wie ein Titel, eine Summe oder eine Anmerkung; entfernen Sie die Zeile, oder ergänzen Sie eine E-Mail-Adresse oder Kennung, falls es ein Mitglied ist
 registrar-looks-like-title-heading = „{ $cell }“ sieht aus wie ein Titel oder eine Überschrift; entfernen Sie die Zeile, oder geben Sie der Liste die Überschrift „Name“
 registrar-not-single-name = „{ $cell }“ ist kein einzelner Name; prüfen Sie, ob die Zeile zu den Überschriften passt
+registrar-several-names = „{ $cell }“ scheinen mehrere Personen zu sein; schreiben Sie jede in eine eigene Zeile, oder den Namen ohne Kommas
+registrar-not-an-address = „{ $cell }“ ist keine E-Mail-Adresse; korrigieren Sie sie, oder lassen Sie sie weg
 registrar-name-damaged-letters = der Name „{ $name }“ enthält beschädigte Buchstaben; korrigieren Sie ihn, oder speichern Sie die Liste als .xlsx
 registrar-name-longer-than = { $max ->
     [one] der Name ist länger als { $max } Zeichen

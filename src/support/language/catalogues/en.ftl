@@ -793,6 +793,7 @@ invite-weight = Weight { $weight }
 invite-table-shows-only = The table shows only the first rows.
 invite-button = Invite
 invite-these-other-people = These are other people with the same names
+invite-removed-back = Invite removed members back
 invite-back = Back
 invite-not-joined-yet = Not joined yet: { $waiting }
 invite-search-name = Search by name
@@ -2326,6 +2327,8 @@ registrar-name-missing = the name is missing
 registrar-looks-like-title = "{ $cell }" looks like a title, a total or a note; remove the row, or add a mail address or an id if it is a member
 registrar-looks-like-title-heading = "{ $cell }" looks like a title or a heading; remove the row, or give the list the heading "Name"
 registrar-not-single-name = "{ $cell }" is not a single name; check that the row fits the headings
+registrar-several-names = "{ $cell }" seems to be several people; put each on a line of its own, or write the name without commas
+registrar-not-an-address = "{ $cell }" is not a mail address; correct it, or leave it out
 registrar-name-damaged-letters = the name "{ $name }" has damaged letters; correct it, or save the list as .xlsx
 registrar-name-longer-than = { $max ->
     [one] the name is longer than { $max } character

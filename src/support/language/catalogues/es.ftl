@@ -796,6 +796,7 @@ invite-weight = Peso { $weight }
 invite-table-shows-only = La tabla solo muestra las primeras filas.
 invite-button = Invitar
 invite-these-other-people = Son otras personas con el mismo nombre
+invite-removed-back = Volver a invitar a quienes se dio de baja
 invite-back = Volver
 invite-not-joined-yet = Aún sin unirse: { $waiting }
 invite-search-name = Buscar por nombre
@@ -2338,6 +2339,8 @@ registrar-name-missing = falta el nombre
 registrar-looks-like-title = «{ $cell }» parece un título, un total o una nota; quite la fila o, si es un miembro, añada una dirección de correo o un identificador
 registrar-looks-like-title-heading = «{ $cell }» parece un título o un encabezado; quite la fila o ponga a la lista el encabezado «Name»
 registrar-not-single-name = «{ $cell }» no es un solo nombre; compruebe que la fila corresponde a los encabezados
+registrar-several-names = «{ $cell }» parece nombrar a varias personas; ponga cada una en su propia línea, o escriba el nombre sin comas
+registrar-not-an-address = «{ $cell }» no es una dirección de correo; corríjala u omítala
 registrar-name-damaged-letters = el nombre «{ $name }» tiene letras dañadas; corríjalo o guarde la lista como .xlsx
 registrar-name-longer-than = { $max ->
     [one] el nombre tiene más de { $max } carácter

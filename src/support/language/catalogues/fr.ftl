@@ -805,6 +805,7 @@ invite-weight = Poids { $weight }
 invite-table-shows-only = Le tableau n’affiche que les premières lignes.
 invite-button = Inviter
 invite-these-other-people = Ce sont des homonymes
+invite-removed-back = Réinviter les membres retirés
 invite-back = Retour
 invite-not-joined-yet = Pas encore inscrits : { $waiting }
 invite-search-name = Rechercher par nom
@@ -2347,6 +2348,8 @@ registrar-name-missing = il manque le nom
 registrar-looks-like-title = « { $cell } » ressemble à un titre, à un total ou à une note ; retirez la ligne, ou ajoutez une adresse de courriel ou un identifiant s’il s’agit d’un membre
 registrar-looks-like-title-heading = « { $cell } » ressemble à un titre ou à un en-tête ; retirez la ligne, ou donnez à la liste l’en-tête « Name »
 registrar-not-single-name = « { $cell } » n’est pas le nom d’une seule personne ; vérifiez que la ligne correspond aux en-têtes
+registrar-several-names = « { $cell } » semble désigner plusieurs personnes ; mettez chacune sur sa propre ligne, ou écrivez le nom sans virgules
+registrar-not-an-address = « { $cell } » n’est pas une adresse de courriel ; corrigez-la, ou omettez-la
 registrar-name-damaged-letters = le nom « { $name } » contient des lettres endommagées ; corrigez-le, ou enregistrez la liste en .xlsx
 registrar-name-longer-than = { $max ->
     [one] le nom dépasse { $max } caractère

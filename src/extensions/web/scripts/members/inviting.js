@@ -10,7 +10,8 @@ import { askRegistrar } from './registrar.js';
 
 /**
  * @typedef {import('../keys/identity.js').Identity} Identity
- * @typedef {(confirm: boolean, namesakes: boolean) => Promise<any>} InviteRequest
+ * @typedef {{ namesakes?: boolean, returning?: boolean }} Exceptions whom to invite although their names are known
+ * @typedef {(confirm: boolean, exceptions: Exceptions) => Promise<any>} InviteRequest
  */
 
 const LIST_BYTES_MAX = 20 * 2 ** 20;
@@ -31,11 +32,11 @@ function enter(page, state) {
 }
 
 /**
- * Reads a line like `Ann Lee, ann@example.org` or `Ann Lee <ann@example.org>`.
+ * Reads a line like `Ann Lee, ann@example.org`, `Ann Lee <ann@example.org>` or `Ann Lee (ann@example.org)`.
  * @param {string} line
  */
 function typedPerson(line) {
-  const [, name = line, email] = line.match(/^(.*?)[\s,;<]*([^\s,;<>]+@[^\s,;<>]+)[\s>]*$/) ?? [];
+  const [, name = line, email] = line.match(/^(.*?)[\s,;<([]*([^\s,;<>()[\]]+@[^\s,;<>()[\]]+)[\s,;>)\]]*$/) ?? [];
   return { name: name.trim(), email };
 }
 
@@ -54,7 +55,7 @@ async function requestOf(identity, form) {
   if (lines) {
     // Empty lines are sent too, since the answer counts lines.
     const people = lines.split('\n').map(typedPerson);
-    return (confirm, namesakes) => askRegistrar(identity, withLanguage('/invitations'), { people, confirm, namesakes }, LIST_ANSWER_MS);
+    return (confirm, exceptions) => askRegistrar(identity, withLanguage('/invitations'), { people, confirm, ...exceptions }, LIST_ANSWER_MS);
   }
   if (file.size > LIST_BYTES_MAX) {
     throw new Error(say('script-list-too-large'));
@@ -115,22 +116,24 @@ function showInvited(result, { counts, people, table }) {
  */
 async function enableInviting(page, identity) {
   const form = /** @type {HTMLFormElement} */ (page.querySelector('form'));
-  /** @type {(request: InviteRequest, namesakes: boolean) => Promise<void>} */
-  const check = async (request, namesakes) => {
-    const plan = await request(false, namesakes);
+  /** @type {(request: InviteRequest, exceptions: Exceptions) => Promise<void>} */
+  const check = async (request, exceptions) => {
+    const plan = await request(false, exceptions);
     const preview = enter(page, 'preview');
     showPlan(preview, plan);
-    const hasKnownNames = plan.people.length > plan.counts.new;
-    showIf(preview, 'namesakes', hasKnownNames && !namesakes && form.querySelector('textarea')?.value);
-    onClick(preview, 'namesakes', () => check(request, true));
+    const { invited: waiting, member, removed } = plan.counts;
+    for (const [exception, count] of Object.entries({ namesakes: waiting + member, returning: removed })) {
+      showIf(preview, exception, count && form.querySelector('textarea')?.value);
+      onClick(preview, exception, () => check(request, { ...exceptions, [exception]: true }));
+    }
     onClick(preview, 'invite', async () => {
-      const invited = await request(true, namesakes);
+      const invited = await request(true, exceptions);
       form.reset();
       showInvited(enter(page, 'invited'), invited);
       await showInvitations(identity);
     });
   };
-  onClick(page, 'check', async () => check(await requestOf(identity, form), false));
+  onClick(page, 'check', async () => check(await requestOf(identity, form), {}));
   onClick(page, 'back', async () => enter(page, 'form'));
   const languages = /** @type {HTMLSelectElement | null} */ (page.querySelector('select[name=language]'));
   languages?.addEventListener('change', () => {
