@@ -203,7 +203,7 @@ fn to_json(document: &utoipa::openapi::OpenApi) -> Bytes {
 }
 
 fn document_reply(json: &Bytes) -> Reply {
-    // It contains no data, and the sandbox of the documentation needs this.
+    // It contains no data, so tools on other sites may read it.
     Reply::bytes("application/json", json.clone()).header(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"))
 }
 
@@ -230,8 +230,11 @@ pub(crate) async fn pages(_: &Call) -> HandlerResult {
     responses((status = 200, description = "The page", body = String, content_type = "text/html")),
 )]
 pub(crate) async fn first_page(_: &Call) -> HandlerResult {
-    Ok(Reply::bytes("text/html", include_str!("docs.html"))
-        .header(CONTENT_SECURITY_POLICY, HeaderValue::from_static(SANDBOX)))
+    Ok(html(include_str!("docs.html"), OWN_SCRIPT_ONLY))
+}
+
+fn html(page: &'static str, policy: &'static str) -> Reply {
+    Reply::bytes("text/html", page).header(CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy))
 }
 
 /// Read a file of the documentation
@@ -250,6 +253,7 @@ pub(crate) async fn file(call: &Call) -> HandlerResult {
     static DOCUMENT: LazyLock<Bytes> = LazyLock::new(|| to_json(&group_by_noun(openapi())));
     match call.param() {
         GROUPED => Ok(document_reply(&DOCUMENT)),
+        "frame.html" => Ok(html(include_str!("docs-frame.html"), SANDBOX)),
         name => swagger_file(name),
     }
 }
@@ -257,17 +261,18 @@ pub(crate) async fn file(call: &Call) -> HandlerResult {
 /// The document that the pages show.
 const GROUPED: &str = "grouped.json";
 
+/// The first page has the origin of the voters' keys, so it may load no script. It is the same for every request.
+const OWN_SCRIPT_ONLY: &str = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; \
+    connect-src 'self'; frame-src 'self'; frame-ancestors 'none'";
+
 /// Gives the documentation an origin of its own. Its scripts come from a library, and without this they could sign with
 /// the keys that browsers keep for the voters of this node.
-const SANDBOX: &str = "sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox";
+const SANDBOX: &str =
+    "sandbox allow-scripts allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox; form-action 'none'";
 
 fn swagger_file(name: &str) -> HandlerResult {
-    static CONFIG: LazyLock<Arc<Config<'static>>> = LazyLock::new(|| {
-        // The sandbox keeps the page from sending requests to the API, so it offers only their `curl` commands.
-        let config =
-            Config::from(format!("/docs/{GROUPED}")).supported_submit_methods([] as [&str; 0]).use_base_layout();
-        Arc::new(config)
-    });
+    static CONFIG: LazyLock<Arc<Config<'static>>> =
+        LazyLock::new(|| Arc::new(Config::from(format!("/docs/{GROUPED}")).use_base_layout()));
     let file = utoipa_swagger_ui::serve(name, Arc::clone(&CONFIG)).map_err(|error| {
         tracing::error!(%error, "documentation cannot be served");
         Problem::internal("the documentation cannot be served")

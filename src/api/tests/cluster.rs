@@ -76,7 +76,17 @@ async fn documentation_is_served() {
     assert_eq!((docs.status.as_u16(), docs.header("location")), (308, "/docs/"));
     let index = world.get("//docs/").send().await;
     assert_eq!(index.header("content-type"), "text/html");
-    let page = String::from_utf8(index.body.to_vec()).unwrap();
+    // The page that sends reads can load no script, and the library's scripts run in a sandbox.
+    let policy = index.header("content-security-policy");
+    assert!(policy.contains("script-src 'unsafe-inline';") && policy.contains("connect-src 'self';"), "{policy}");
+    assert!(String::from_utf8_lossy(&index.body).contains(r#"src="./frame.html""#));
+    let frame = world.get("//docs/frame.html").send().await;
+    let policy = frame.header("content-security-policy");
+    assert!(policy.starts_with("sandbox ") && !policy.contains("allow-same-origin"), "{policy}");
+    // Any site can have a sandbox, so the API does not answer one.
+    let from_sandbox = world.get("/status").header("origin", "null").send().await;
+    assert!(!from_sandbox.headers.contains_key("access-control-allow-origin"));
+    let page = String::from_utf8(frame.body.to_vec()).unwrap();
     // The node also serves all files to which the page refers.
     let files: Vec<_> = page
         .split(['"', '\''])
