@@ -22,7 +22,7 @@ use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::tools::first_votes::{self, FirstVotes};
 use crate::tools::next;
-use crate::tools::trial_agents::{TRIAL_AGENTS, TrialAgent, register_newcomer, register_trial_agents};
+use crate::tools::trial_agents::{TRIAL_AGENTS, TrialAgent, newcomer_id, register_newcomer, register_trial_agents};
 
 /// The time limit for the first requests to the node.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -111,16 +111,22 @@ fn introduce(
     folder: &ClusterFolder,
     node: &NodePlan,
     args: &DevArgs,
-    offer: impl FnOnce(Vec<TrialAgent>, Linked),
+    offer: impl FnOnce(Option<Vec<TrialAgent>>, Linked),
 ) -> Result<(), Failure> {
     let endpoint = node.endpoint();
     let guests = block_on(set_up(folder, &endpoint, args.agents))?;
     let events = format!("ws://{}/consensus", node.events_address());
+    let (linked, link) = mpsc::channel();
+    // A program gets no proposals and no electors that it has not asked for.
+    offer((!context.wants_json()).then(|| guests.clone()), linked);
+    let link = link.recv().map_err(Failure::context("the registrar has ended"))??;
     if context.wants_json() {
         let agents: Vec<_> = guests.iter().map(|guest| json!({"id": guest.id, "key": guest.key_file})).collect();
         return context.console.json(&json!({
             "endpoint": endpoint,
+            "docs": format!("{endpoint}/docs"),
             "events": events,
+            "link": link,
             "dir": folder.dir(),
             "token_file": folder.admin_token(),
             "genesis": folder.genesis(),
@@ -128,9 +134,6 @@ fn introduce(
             "agents": agents,
         }));
     }
-    let (linked, link) = mpsc::channel();
-    offer(guests.clone(), linked);
-    let link = link.recv().map_err(Failure::context("the registrar has ended"))??;
     let token = secret::read(&folder.admin_token()).map_err(Failure::failed)?;
     let console = &mut context.console;
     console.line(format_args!(
@@ -169,21 +172,24 @@ async fn set_up(folder: &ClusterFolder, endpoint: &str, agents: u8) -> Result<Ve
     Ok(guests)
 }
 
-/// Opens votes for a newcomer, sends the link, and runs the registrar until `stop` ends.
+/// Opens votes for a newcomer if there are `guests`, sends the link, and runs the registrar until `stop` ends.
 async fn offer_first_votes(
     folder: &ClusterFolder,
     node: &NodePlan,
     listen: IpAddr,
-    guests: Vec<TrialAgent>,
+    guests: Option<Vec<TrialAgent>>,
     linked: Linked,
     stop: impl Future<Output = ()> + Send + 'static,
 ) -> Result<(), Failure> {
     let endpoint = node.endpoint();
     let opened = async {
-        let client = client(folder, &endpoint)?;
+        let (client, api) = (client(folder, &endpoint)?, SocketAddr::new(listen, node.ports.api));
+        let Some(guests) = guests else {
+            return FirstVotes::link_only(client, folder, &endpoint, api, &newcomer_id()).await;
+        };
         let registrar = Registrar::new(&client, &folder.registrar_key()).await?;
         let newcomer = register_newcomer(&registrar, &folder.newcomer_key()).await?;
-        FirstVotes::open(client, folder, &endpoint, SocketAddr::new(listen, node.ports.api), &newcomer, &guests).await
+        FirstVotes::open(client, folder, &endpoint, api, &newcomer, &guests).await
     };
     let (link, registrar) = match opened.await {
         Ok(FirstVotes { link, registrar }) => (Ok(link), Some(registrar)),

@@ -57,6 +57,17 @@ impl FirstVotes {
                 signer.cast(&client, &ballot.form, &input).await?;
             }
         }
+        Self::link_only(client, folder, endpoint, api, newcomer).await
+    }
+
+    /// Opens no votes. A newcomer who is not registered yet becomes so with the link.
+    pub(crate) async fn link_only(
+        client: Client,
+        folder: &ClusterFolder,
+        endpoint: &str,
+        api: SocketAddr,
+        newcomer: &AgentId,
+    ) -> Result<Self, Failure> {
         let listen = SocketAddr::new(api.ip(), api.port().saturating_add(REGISTRAR_PORT_STEP));
         let registrar = TrialRegistrar::new(client, endpoint, folder, listen, newcomer).await?;
         Ok(Self { link: registrar.link(newcomer, "Demo voter").await?, registrar })

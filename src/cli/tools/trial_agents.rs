@@ -42,18 +42,20 @@ pub(crate) async fn register_trial_agents(
 }
 
 /// The person who first votes in a browser.
-const NEWCOMER: &str = "demo-voter";
+pub(crate) fn newcomer_id() -> AgentId {
+    "demo-voter".parse().expect("it is plain ASCII and short")
+}
 
 /// Registers the person who will vote in a browser. The first key only signs the key that the browser adds.
 pub(crate) async fn register_newcomer(registrar: &Registrar<'_>, key_file: &Path) -> Result<AgentId, Failure> {
-    let id: AgentId = NEWCOMER.parse().expect("it is plain ASCII and short");
+    let id = newcomer_id();
     let agent = NewAgent { id: id.clone(), name: "Demo voter".to_owned(), agent_type: AgentType::Human, weight: 1 };
     registrar.register(&[(agent, &key_at(key_file)?)]).await?;
     Ok(id)
 }
 
 /// Reads a key file, or creates it if it does not exist.
-fn key_at(file: &Path) -> Result<SecretKey, Failure> {
+pub(crate) fn key_at(file: &Path) -> Result<SecretKey, Failure> {
     if file.exists() {
         return secret::read_key(file).map_err(Failure::failed);
     }

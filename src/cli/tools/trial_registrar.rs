@@ -14,6 +14,7 @@ use tokio::net::TcpListener;
 
 use crate::terminal::console::note_for_operator;
 use crate::terminal::failure::Failure;
+use crate::tools::trial_agents::key_at;
 
 /// The validity of the link of a trial cluster.
 const INVITED_FOR: Duration = Duration::from_secs(30 * 86_400);
@@ -51,13 +52,13 @@ impl TrialRegistrar {
             genesis: Some(genesis.map_err(Failure::context("the genesis document"))?),
         };
         let key = secret::read_key(&folder.registrar_key()).map_err(Failure::failed)?;
-        let first_key = secret::read_key(&folder.newcomer_key()).map_err(Failure::failed)?;
+        let first_key = key_at(&folder.newcomer_key())?;
         let server = RegistrarServer::new(&client, key, queue, public_url, cluster_id, cluster);
         let server = server.with_newcomer(newcomer.clone(), first_key);
         Ok(Self { server, listener })
     }
 
-    /// Returns a link with which somebody takes part as this registered agent, with a key of their own.
+    /// Returns a link with which somebody takes part as this agent, with a key of their own.
     pub(crate) async fn link(&self, agent: &AgentId, name: &str) -> Result<String, Failure> {
         Ok(self.server.browser_link(agent, name, INVITED_FOR).await?)
     }

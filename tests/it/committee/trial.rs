@@ -152,6 +152,16 @@ async fn the_validators_of_aegis_dev_continue_after_a_kill() {
 }
 
 #[tokio::test]
+async fn the_link_in_the_json_of_aegis_dev_lets_a_person_join() {
+    let (trial, told) = Trial::start(&["-o", "json"]).await;
+    let about: Value = serde_json::from_str(&told).unwrap();
+    assert!(!administer_ok(&about, &["agent", "list"]).contains("demo-voter"));
+    let key = trial.dir.path().join("voter.pem");
+    aegis_ok(&["join", about["link"].as_str().unwrap(), "--key", key.to_str().unwrap()]);
+    assert!(administer_ok(&about, &["agent", "list"]).contains("demo-voter"));
+}
+
+#[tokio::test]
 async fn a_decision_file_says_what_was_decided() {
     let (trial, told) = Trial::start(&["-o", "json"]).await;
     let about: Value = serde_json::from_str(&told).unwrap();
