@@ -84,6 +84,12 @@ impl ElectionOutcome {
             (1, true) => {
                 return (t!("election-wins", winner = name_list(&self.elected)), Vec::new());
             }
+            // The tie may have been about an elimination, and the last count can show a clear lead.
+            (1, false) if !self.is_undecided() => {
+                let others: Vec<_> = self.tied.iter().filter(|name| !self.favoured.contains(name)).cloned().collect();
+                let words = t!("election-wins-by-rule", winner = name_list(&self.favoured));
+                return (words, vec![t!("election-could-have-won", others = name_list(&others))]);
+            }
             (1, false) => {
                 let words = t!("election-tie-between", tied = name_list(&self.tied));
                 return (words, vec![self.tie_result()]);
@@ -169,7 +175,7 @@ mod tests {
     fn no_form_of_an_outcome_leaves_out_a_tie() {
         for (seats, elected, tied, headline, sentences) in [
             (1, "A", "", "A wins", "A wins."),
-            (1, "A", "AB", "Tie between A and B", "A and B are tied. By the rule for ties, A wins."),
+            (1, "A", "AB", "A wins by the rule for ties", "A and B are tied. By the rule for ties, A wins."),
             (1, "", "AB", "Tie between A and B", "A and B are tied. In this vote, a tie decides nothing."),
             (2, "BA", "", "2 of 2 seats filled", "Elected: B and A."),
             (3, "A", "", "1 of 3 seats filled", "Elected: A. 2 seats stay empty, since no other option has a vote."),
@@ -202,5 +208,7 @@ mod tests {
             assert_eq!(has_row, !tied.is_empty());
         }
         assert_eq!(outcome(2, "", ""), None);
+        let (_, more) = outcome(1, "B", "ABC").unwrap().headline();
+        assert_eq!(more, ["If a tie had been broken differently, A and C could have won."]);
     }
 }

@@ -117,7 +117,7 @@ await Promise.all([
   ben.run('vote', budget, 'Trees'), dara.run('vote', budget, 'Trees,Pond').then(() => eve.run('vote', budget, 'Trees,Pond')),
 ]);
 await page.goto(`${site}/${tie}`);
-assert.match(await textOf('#outcome'), /^Tie between Cocoa and Tea By the rule for ties, \w+ wins\.$/);
+assert.match(await textOf('#outcome'), /^\w+ wins by the rule for ties If a tie had been broken differently, \w+ could have won\.$/);
 await page.goto(`${site}/${budget}`);
 assert.equal(await textOf('#outcome'), '1 of 3 funded Funded: Trees.');
 assert.match(await textOf('#count tbody'), /^Trees 3 1\.500 Yes Pond 2 2\.800 No Bench 0 900 No/);

@@ -656,6 +656,8 @@ election-no-other-option = aucune autre option n’a la majorité requise
 election-no-other-option-ahead = aucune autre option ne devance le choix de n’en retenir aucune
 election-wins = { $winner } l’emporte
 election-tie-between = Égalité entre { $tied }
+election-wins-by-rule = { $winner } l’emporte selon la règle de départage
+election-could-have-won = Avec un autre départage, la victoire aurait pu revenir à { $others }.
 election-seats-filled = { $filled ->
     [one] { $filled } siège pourvu sur { $seats }
    *[other] { $filled } sièges pourvus sur { $seats }
