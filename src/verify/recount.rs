@@ -5,6 +5,7 @@ pub(crate) mod approvers;
 pub(crate) mod author;
 pub(crate) mod bodies;
 pub(crate) mod body_ballots;
+mod budget;
 pub(crate) mod count;
 pub(crate) mod decryption;
 pub(crate) mod entry;
@@ -157,6 +158,12 @@ impl ProvenBundle {
     #[must_use]
     pub const fn approvers(&self) -> Option<&Approvers> {
         self.counted.approvers.as_ref()
+    }
+
+    /// The number of voters who approve each option of a budget, also through a delegate. `None` if they were not counted.
+    #[must_use]
+    pub const fn budget_voters(&self) -> Option<&budget::OptionVoters> {
+        self.counted.budget_voters.as_ref()
     }
 
     pub(crate) const fn body_ballots(&self) -> &BodyBallots {

@@ -3,9 +3,9 @@
 use aegis_answers::bundle::{Bundle, BundleElector, BundleTerms};
 use aegis_crypto::{Digest, SeatNo};
 use aegis_ledger::{
-    AgentId, BallotFault, CheckedBallot, Choice, Document, EvidenceRecord, FullResult, Genesis, OptionId, Outcome,
-    PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement, Tally, Timing, Winners, evidence_digest,
-    objections_digest, opening_tally_version,
+    AgentId, BallotFault, CheckedBallot, Choice, Document, EvidenceRecord, FullResult, Genesis, Method, OptionId,
+    Outcome, PowerSource, Recount, RecountTerms, Recounted, SignedBallot, Statement, Tally, Timing, Winners,
+    evidence_digest, objections_digest, opening_tally_version,
 };
 
 use crate::bundle::BundleReader;
@@ -16,6 +16,7 @@ use crate::findings::{Findings, check_ruling};
 use crate::meeting;
 use crate::recount::approvers::{ApprovalAnswers, Approvers};
 use crate::recount::body_ballots::BodyBallots;
+use crate::recount::budget::{BudgetBallots, OptionVoters};
 use crate::recount::decryption;
 use crate::recount::new_keys::NewKeys;
 use crate::recount::presented::PreparedBallot;
@@ -34,6 +35,7 @@ pub(crate) struct RecountResult {
     /// The approvers who answered; `None` if the proposal is not an approval.
     pub(crate) approvers: Option<Approvers>,
     pub(crate) bodies: BodyBallots,
+    pub(crate) budget_voters: Option<OptionVoters>,
 }
 
 /// The inputs of a recount.
@@ -57,6 +59,10 @@ impl Recounting<'_> {
         let Some((voting, terms)) = statement.voting.as_ref().zip(self.head.terms.as_ref()) else {
             return self.count_nothing(checks, bundle, &electorate);
         };
+        // Evidence and departures can change which ballots count.
+        let is_plain = self.head.evidence.iter().all(|it| it.kind.is_for_review()) && self.head.departures.is_empty();
+        let is_budget = terms.frozen(self.document).method == Method::Budget;
+        let budget = (is_budget && is_plain).then(|| BudgetBallots::new(&electorate)).flatten();
         let recount = self.begin(terms, electorate);
         let mut recount = checks.check("terms", recount, |_| {
             format!(
@@ -67,7 +73,7 @@ impl Recounting<'_> {
         self.report_unproven_terms(checks, terms, &recount)?;
         meeting::check(checks, (self.head, statement.outcome), self.genesis, self.document, &mut recount)?;
         let mut findings = Findings::new(self.genesis, terms, &self.head.evidence);
-        let cast = self.ballots(bundle, terms, &mut recount, &mut findings);
+        let cast = self.ballots(bundle, terms, &mut recount, &mut findings, budget);
         let cast = checks.check("ballots", cast, |_| {
             let count = recount.ballots();
             format!(
@@ -116,6 +122,7 @@ impl Recounting<'_> {
             followed: recounted.is_followed(closed),
             approvers: Approvers::of(self.document, cast.answers, &terms.frozen(self.document)),
             bodies: cast.bodies,
+            budget_voters: cast.budget.and_then(|budget| budget.voters(recounted.tally().heads_cast())),
         })
     }
 
@@ -153,6 +160,7 @@ impl Recounting<'_> {
             followed: false,
             approvers: None,
             bodies: BodyBallots::default(),
+            budget_voters: None,
         })
     }
 
@@ -258,8 +266,9 @@ impl Recounting<'_> {
         terms: &BundleTerms,
         recount: &mut Recount,
         findings: &mut Findings<'_>,
+        budget: Option<BudgetBallots>,
     ) -> Result<CastBallots, CheckFault> {
-        let (mut cast, frozen) = (CastBallots::default(), terms.frozen(self.document));
+        let (mut cast, frozen) = (CastBallots { budget, ..CastBallots::default() }, terms.frozen(self.document));
         bundle.each_ballot(
             |number, form| PreparedBallot::new(number, form, self.genesis, &frozen),
             |presented| {
@@ -276,6 +285,9 @@ impl Recounting<'_> {
                 }
                 if counts {
                     cast.bodies.take(ballot);
+                    if let Some(budget) = &mut cast.budget {
+                        budget.take(ballot);
+                    }
                 }
                 findings.weigh(number, ballot, reason, counts, recount);
                 Ok(())
@@ -368,6 +380,7 @@ struct CastBallots {
     /// The approvers' answers, if the proposal is an approval.
     answers: ApprovalAnswers,
     bodies: BodyBallots,
+    budget: Option<BudgetBallots>,
     new_keys: NewKeys,
 }
 

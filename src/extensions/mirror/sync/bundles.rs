@@ -378,7 +378,8 @@ fn describe(proven: &ProvenBundle) -> Result<(String, ProvenResult), IntakeError
         ProposalResults::new(&view, frozen, &document, full, None)
     });
     let state = ProposalState::new(&view, view.is_carried(&document, None));
-    let result = ProvenResult { document: proven.document().to_owned(), state, results };
+    let budget_voters = proven.budget_voters().cloned();
+    let result = ProvenResult { document: proven.document().to_owned(), state, results, budget_voters };
     Ok((document.title, result))
 }
 

@@ -242,6 +242,21 @@ async fn a_text_is_hidden_once_its_erasure_is_due_and_removed_once_it_is_done() 
 }
 
 #[tokio::test]
+async fn the_page_of_a_budget_has_the_votes_of_options_that_are_not_funded() {
+    let node = MadeNode::with_bundle(include_str!("../../../../tests/data/budget.bundle")).await;
+    let mirror = MirrorRun::of(&node);
+    mirror.sync().await;
+    let (url, _serving) = mirror.serve(|_| {}).await;
+    let http = reqwest::Client::builder().no_proxy().tls_certs_only([]).build().unwrap();
+    let page = http.get(format!("{url}/prop_1")).send().await.unwrap().text().await.unwrap();
+    let texts = page.split('<').filter_map(|tag| Some(tag.split_once('>')?.1));
+    let shown = Vec::from_iter(texts.flat_map(str::split_whitespace)).join(" ");
+    for row in ["Trees 4 1,500 Yes", "Pond 2 2,800 No", "Bench 1 900 No"] {
+        assert!(shown.contains(row), "{row}: {shown}");
+    }
+}
+
+#[tokio::test]
 async fn a_mirror_says_why_it_cannot_start() {
     let (node, other) = (MadeNode::with_closings(0).await, MadeNode::with_bundle(BUNDLE).await);
     let mut mirror = MirrorRun::of(&node);

@@ -36,6 +36,8 @@ pub(super) struct VoteCount {
     /// The ids and the names of the options, in the order of the count.
     ids: Vec<String>,
     names: Vec<String>,
+    /// A mirror cannot read single votes, but knows the voters of each option from its recount.
+    pub(super) budget_voters: Option<BTreeMap<String, u64>>,
 }
 
 impl VoteCount {
@@ -54,6 +56,7 @@ impl VoteCount {
             names: OptionLabels::of(proposal).names(&ids),
             ids,
             results,
+            budget_voters: None,
         }))
     }
 
@@ -195,7 +198,7 @@ impl CountView {
         match &count.by_option {
             None => {}
             Some(OptionCount::Funded(funding)) => {
-                let approvals = approvals(api, results, &left_out).await?;
+                let approvals = approvals(api, results, &left_out).await?.or_else(|| count.budget_voters.clone());
                 view.table = Some(count.budget(proposal, funding, approvals.as_ref()));
                 sentences.push(Text::paragraph([funding.left(), t!("count-every-voter-share")]));
                 if approvals.is_none() {

@@ -1,5 +1,7 @@
 //! The pages of a mirror. They have no scripts and no forms, and show only what certificates and bundles prove.
 
+use std::collections::BTreeMap;
+
 use aegis_answers::proposals::{Proposal, ProposalCore, ProposalState};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{Raw, Target, Time};
@@ -63,6 +65,8 @@ pub struct ProvenResult {
     pub state: ProposalState,
     /// `None` if voting never opened.
     pub results: Option<ProposalResults>,
+    /// The number of voters who approve each option of a budget, if the recount has found them.
+    pub budget_voters: Option<BTreeMap<String, u64>>,
 }
 
 /// The state of a mirror, in words.
@@ -106,7 +110,7 @@ impl ProvenResult {
             ("category", json!(document.category)),
             ("method", json!(method.unwrap_or_default())),
         ];
-        let mut all: std::collections::BTreeMap<String, _> = parse(&self.document)?;
+        let mut all: BTreeMap<String, _> = parse(&self.document)?;
         for (name, value) in added {
             all.insert(name.to_owned(), to_raw_value(&value).map_err(unreadable)?);
         }
@@ -280,7 +284,10 @@ impl MirrorShell {
 
 impl RecountedTexts {
     async fn read(proven: &ProvenResult, proposal: &Proposal, statement: &Statement) -> Result<Self, ApiError> {
-        let count = VoteCount::read(proven, proposal).await?;
+        let mut count = VoteCount::read(proven, proposal).await?;
+        if let Some(count) = &mut count {
+            count.budget_voters.clone_from(&proven.budget_voters);
+        }
         let view = match &count {
             Some(count) => Some(CountView::read(proven, proposal, count).await?),
             None => None,
