@@ -67,15 +67,34 @@ struct FindingRow {
 impl From<&Finding> for FindingRow {
     fn from(finding: &Finding) -> Self {
         let explanation = finding.explanation().map_or_else(String::new, |it| format!(" {it}"));
-        let remedy = sentence(&finding.remedy) + &explanation;
+        let (problem, remedy) = (without_paths(&finding.problem), without_paths(&finding.remedy));
+        let is_whole = problem == finding.problem && remedy == finding.remedy;
+        let remedy = sentence(&remedy) + &explanation + if is_whole { "" } else { " `aegis status` shows the paths." };
         let parts = remedy.split('`').map(str::to_owned);
         Self {
             node: finding.node.as_ref().map_or_else(|| t!("cluster-cluster"), Text::verbatim),
-            problem: sentence(&finding.problem).replace('`', ""),
+            problem: sentence(&problem).replace('`', ""),
             since: finding.since.map(Moment),
             remedy: parts.zip([false, true].into_iter().cycle()).collect(),
         }
     }
+}
+
+/// Leaves out the paths of a node's files, but not those of the manual, and no addresses.
+fn without_paths(text: &str) -> String {
+    let is_path = |word: &str| {
+        let has_folders = word.starts_with('/') || word.matches('/').count() > 1;
+        has_folders && !word.starts_with("docs/") && !word.contains("://")
+    };
+    let mut is_in_path = false;
+    let pieces = text.split_inclusive([' ', '`']).map(|piece| {
+        let word = piece.trim_end_matches([' ', '`', ',', ';', ':']);
+        // The rest of a path with spaces has further slashes, or ends with the shell's quote.
+        let continues = is_in_path && (word.contains('/') || word.ends_with('\''));
+        is_in_path = continues || is_path(word.trim_start_matches(['\'', '"', '(']));
+        if is_in_path { piece.replacen(word, "…", 1) } else { piece.to_owned() }
+    });
+    pieces.collect()
 }
 
 impl Picture {
@@ -129,4 +148,23 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, status: &ClusterStatus) ->
 pub(super) async fn parts(api: &dyn Api, language: Language) -> Result<(String, HtmlPage), ApiError> {
     let picture = Picture::read(api, &read(api, node::STATUS.target()).await?).await?;
     Ok((picture.now.0.as_millisecond().to_string(), HtmlPage::part(language, &picture)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn findings_name_no_folders_of_a_node() {
+        for (finding, shown) in [
+            ("/var/lib/aegis/data.old has earlier data", "… has earlier data"),
+            ("the old one in data/node-1/seat.pem, which", "the old one in …, which"),
+            ("run `rm -r /srv/old` on this node's machine", "run `rm -r …` on this node's machine"),
+            ("run `rm '/srv/our club/old data'` there", "run `rm … … …` there"),
+        ] {
+            assert_eq!(without_paths(finding), shown);
+        }
+        let plain = "see docs/operations/problems.md, and https://example.org/a/b over HTTP/2";
+        assert_eq!(without_paths(plain), plain);
+    }
 }
