@@ -6,7 +6,11 @@ use aegis_crypto::Digest;
 use aegis_ledger::{Name, ProposalNo, SpaceId};
 use serde::{Deserialize, Serialize};
 
+use crate::agents::Agent;
+use crate::drafts::{self, DraftSummary};
+use crate::meetings::{self, MeetingAnswer};
 use crate::path::{Raw, Target};
+use crate::proposals::Proposal;
 use crate::results::{self, Decision};
 use crate::{comments, governance};
 
@@ -20,6 +24,8 @@ pub const DECISIONS: &str = "decisions.jsonl";
 pub const MEMBERS: &str = "members.jsonl";
 pub const DELEGATIONS: &str = "delegations.jsonl";
 pub const PARAMETERS: &str = "parameters.jsonl";
+pub const MEMBER_TABLE: &str = "members.csv";
+pub const DECISION_TABLE: &str = "decisions.csv";
 pub const PROPOSALS: &str = "proposals";
 /// The files in the folder of a proposal.
 pub const RECORD: &str = "proposal.json";
@@ -101,6 +107,71 @@ pub fn follow_ups(proposal: ProposalNo) -> [(String, Target<Raw>); 4] {
         ("comments.json", comments::THREAD.of(proposal).unparsed()),
     ]
     .map(|(file, target)| (of_proposal(proposal, file), target))
+}
+
+/// Returns the files of a meeting, each with the request for its content.
+pub fn meeting_files(id: Digest) -> [(String, Target<Raw>); 3] {
+    [
+        ("meeting", meetings::READ.of(id).unparsed()),
+        ("minutes", meetings::MINUTES.of(id).unparsed()),
+        ("attendance", meetings::ATTENDANCE.of(id).unparsed()),
+    ]
+    .map(|(file, target)| (format!("meetings/{id}/{file}.json"), target))
+}
+
+/// Returns the file of a draft with the request for its content, unless a node that lies has sent a path as its id.
+pub fn draft_file(DraftSummary { id, .. }: &DraftSummary) -> Option<(String, Target<Raw>)> {
+    let is_name = id.chars().all(|it| it.is_ascii_alphanumeric() || matches!(it, '_' | '-'));
+    is_name.then(|| (format!("drafts/{id}.json"), drafts::READ.of(id).unparsed()))
+}
+
+pub const MEMBER_HEADINGS: [&str; 7] = ["member", "name", "role", "status", "weight", "groups", "registered"];
+
+pub fn member_row(member: &Agent) -> [String; 7] {
+    [
+        member.agent_id.to_string(),
+        member.name.clone(),
+        cell(member.role.as_ref()),
+        member.status.to_string(),
+        member.weight.to_string(),
+        Vec::from_iter(member.groups.iter().map(Name::as_str)).join(", "),
+        member.registered_at.timestamp().to_string(),
+    ]
+}
+
+pub const DECISION_HEADINGS: [&str; 12] = [
+    "proposal", "title", "result", "elected", "status", "closed", "round", "electors", "ballots", "for", "against",
+    "abstain",
+];
+
+/// Returns `None` until voting has ended. `name` returns the name of the option with an id.
+pub fn decision_row(
+    proposal: &Proposal,
+    meetings: &[MeetingAnswer],
+    name: impl Fn(&str) -> String,
+) -> Option<[String; 12]> {
+    let state = &proposal.state;
+    let outcome = state.outcome.as_ref()?;
+    let drawn = meetings.iter().find_map(|meeting| meeting.drawn(*proposal.proposal_id));
+    let sides = (proposal.options().is_empty() && !state.hidden).then_some(state.votes.heads);
+    Some([
+        proposal.proposal_id.to_string(),
+        proposal.title.clone(),
+        if drawn.is_some() { "decided_by_lot".to_owned() } else { outcome.to_string() },
+        Vec::from_iter(proposal.elected_with(drawn.unwrap_or_default()).map(name)).join(", "),
+        proposal.status.to_string(),
+        cell(state.closed_at.map(|at| at.timestamp())),
+        state.round.to_string(),
+        cell(state.electorate_size),
+        state.votes.total.to_string(),
+        cell(sides.map(|it| it.r#for)),
+        cell(sides.map(|it| it.against)),
+        cell(sides.map(|it| it.abstain)),
+    ])
+}
+
+fn cell(value: Option<impl ToString>) -> String {
+    value.map(|it| it.to_string()).unwrap_or_default()
 }
 
 #[cfg(test)]

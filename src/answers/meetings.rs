@@ -159,6 +159,14 @@ pub struct MeetingAnswer {
     pub unnoticed_vote_max_s: Option<u64>,
 }
 
+impl MeetingAnswer {
+    /// Returns the ids of the options on which a lot fell after a tied vote, once a witness has confirmed it.
+    pub fn drawn(&self, vote: ProposalNo) -> Option<&[String]> {
+        let lot = self.items.iter().find(|it| *it.proposal_id == vote)?.lot.as_ref()?;
+        lot.witness.is_some().then_some(&lot.winners)
+    }
+}
+
 impl std::ops::Deref for MeetingAnswer {
     type Target = MeetingSummary;
 

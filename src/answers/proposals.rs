@@ -106,6 +106,12 @@ impl Deref for Proposal {
 }
 
 impl Proposal {
+    /// Returns the ids of the options that the vote has elected, and then those on which a lot fell.
+    pub fn elected_with<'a>(&'a self, drawn: &'a [String]) -> impl Iterator<Item = &'a str> {
+        let elected = if self.state.winner.is_some() { self.state.winner.as_slice() } else { &self.state.elected };
+        elected.iter().map(OptionId::as_str).chain(drawn.iter().map(String::as_str))
+    }
+
     /// Returns true if ballots can be cast now. A secret vote has the status `voting` until it is decrypted.
     pub fn takes_ballots(&self) -> bool {
         let round = self.state.secret_round.as_ref();

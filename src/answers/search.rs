@@ -72,7 +72,7 @@ pub struct SearchHit {
     /// When the proposal was submitted.
     #[schema(value_type = String, format = DateTime)]
     pub created_at: Time,
-    /// Where the text is: `title`, `text` (the proposal's document) or `reason` (of a vote).
+    /// Where the text is: `title`, `text` (the proposal's document), `appeal` (its grounds) or `reason` (of a vote).
     #[schema(value_type = String)]
     pub found_in: Extensible<TextKind>,
     /// The vote with this reason, or null.
@@ -91,6 +91,7 @@ pub struct SearchHit {
 pub enum TextKind {
     Title,
     Text,
+    Appeal,
     Reason,
 }
 

@@ -44,11 +44,16 @@ pub(super) fn proposal(archive: &dyn Archive, no: ProposalNo) -> Result<Proposal
     path = meetings::LIST.template(),
     operation_id = "list_meetings",
     tag = "governance",
-    params(super::parameters::Paged, super::parameters::ConsistencyParameter),
+    params(
+        ("q" = Option<String>, Query, description = "Leaves out the meetings of the page whose titles lack these words, so a page before the last can be empty", example = "annual"),
+        super::parameters::Paged,
+        super::parameters::ConsistencyParameter,
+    ),
     responses((status = 200, description = "A page of meetings", body = MeetingList)),
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
+    let pattern = parameters.take("q").map(|words| super::search::pattern_of(&words)).transpose()?;
     let page = parameters.page::<Digest>()?;
     let view = call.read(parameters.finish()?).await?;
     let read_access = call.read_access();
@@ -60,10 +65,12 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let has_more = found.len() > page.limit;
         found.truncate(page.limit);
         let rules = query::meeting_rules(archive, space.as_ref())?;
+        let matching =
+            found.iter().filter(|it| pattern.iter().all(|words| words.find(&it.meeting.plan.title).is_some()));
         Ok(MeetingList {
             rules: rules.map(|it| RulesAnswer::new(it.rules, it.proposal)),
             next_cursor: found.last().filter(|_| has_more).map(|last| encode(&last.meeting.id)),
-            meetings: found.iter().map(|it| summary(archive, &it.meeting)).collect::<Result<_, _>>()?,
+            meetings: matching.map(|it| summary(archive, &it.meeting)).collect::<Result<_, _>>()?,
         })
     })
     .await

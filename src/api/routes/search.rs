@@ -70,6 +70,7 @@ fn hit_of(found: TextMatch) -> SearchHit {
     let (kind, vote, agent_id) = match found.found_in {
         FoundIn::Title => (TextKind::Title, None, None),
         FoundIn::Text => (TextKind::Text, None, None),
+        FoundIn::Appeal => (TextKind::Appeal, None, None),
         FoundIn::Reason(vote, agent) => (TextKind::Reason, Some(vote), Some(agent)),
     };
     SearchHit {
@@ -104,11 +105,14 @@ fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAge
     Ok(found)
 }
 
+pub(super) fn pattern_of(words: &str) -> Result<SearchPattern, Problem> {
+    SearchPattern::parse(words)
+        .map_err(|error| Problem::invalid_query(format!("`q`: {error}")).with_reason(error.reason()))
+}
+
 fn search_of(parameters: &mut Query<'_>) -> Result<Search, Problem> {
     let text = parameters.take("q").unwrap_or_default();
-    let pattern = SearchPattern::parse(&text);
-    let pattern =
-        pattern.map_err(|error| Problem::invalid_query(format!("`q`: {error}")).with_reason(error.reason()))?;
+    let pattern = pattern_of(&text)?;
     let expected = "a list of titles, texts, reasons and agents";
     let chosen = parameters.take_parsed("in", expected, SearchedTexts::parse)?;
     let categories = Category::ALL.map(Category::as_str).join(", ");

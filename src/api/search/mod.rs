@@ -28,6 +28,7 @@ const PROPOSALS_READ: usize = 100;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct SearchedTexts {
     pub(crate) titles: bool,
+    /// The documents of proposals, and the grounds of appeals against them.
     pub(crate) texts: bool,
     pub(crate) reasons: bool,
     /// The names and ids of agents.
@@ -78,7 +79,7 @@ impl SearchPosition {
     /// The position of a hit.
     pub(crate) const fn of(hit: &TextMatch) -> Self {
         let ballot = match &hit.found_in {
-            FoundIn::Title | FoundIn::Text => 0,
+            FoundIn::Title | FoundIn::Text | FoundIn::Appeal => 0,
             FoundIn::Reason(vote, _) => vote.number,
         };
         Self { proposal: hit.proposal.no, ballot }
@@ -90,6 +91,7 @@ impl SearchPosition {
 pub(crate) enum FoundIn {
     Title,
     Text,
+    Appeal,
     /// The reason of a vote by this agent.
     Reason(VoteId, AgentId),
 }
@@ -205,13 +207,17 @@ impl Searcher<'_> {
         if kinds.titles && self.examine(record, &record.title, FoundIn::Title) {
             return Ok(());
         }
-        if kinds.texts
-            && let Some(document) = query::document(self.archive, record.no)?
-        {
-            for text in texts_of(&document) {
-                if self.examine(record, &text, FoundIn::Text) {
-                    break;
-                }
+        if !kinds.texts {
+            return Ok(());
+        }
+        let texts = query::document(self.archive, record.no)?.map(|document| texts_of(&document));
+        if texts.iter().flatten().any(|text| self.examine(record, text, FoundIn::Text)) {
+            return Ok(());
+        }
+        let appeal = query::appeal(self.archive, record.no)?;
+        for appellant in appeal.iter().flat_map(|it| it.dismissed.iter().chain([it])).flat_map(|it| &it.appellants) {
+            if self.examine(record, &appellant.grounds, FoundIn::Appeal) {
+                break;
             }
         }
         Ok(())

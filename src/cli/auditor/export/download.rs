@@ -3,20 +3,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufWriter, Write as _};
 
+use aegis_answers::agents::Agent;
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS, EVIDENCE, GENESIS,
-    MEMBERS, Manifest, PARAMETERS, PROPOSALS, RECORD, RESULTS, VOTES, follow_ups, of_proposal, proof_name,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISION_HEADINGS, DECISION_TABLE, DECISIONS, DELEGATIONS, DOCUMENT,
+    ELECTORS, EVIDENCE, GENESIS, MEMBER_HEADINGS, MEMBER_TABLE, MEMBERS, Manifest, PARAMETERS, PROPOSALS, RECORD,
+    RESULTS, VOTES, decision_row, draft_file, follow_ups, meeting_files, member_row, of_proposal, proof_name,
 };
+use aegis_answers::meetings::{self, MeetingAnswer};
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
 use aegis_answers::votes::{self, VoteEntry};
-use aegis_answers::{Page, Target, agents, governance};
+use aegis_answers::{Page, Raw, Target, agents, drafts, governance};
 use aegis_client::committee_keys::committee_changes;
 use aegis_client::download::Download;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
+use aegis_explain::OptionLabels;
 use aegis_files::secret::FILE_MODE;
 use aegis_ledger::{ERASED, ProposalNo, Statement, Status};
+use aegis_spreadsheets::CsvWriter;
 use aegis_verify::{Epochs, verify_checkpoint};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -112,7 +117,8 @@ impl<'e> Exporter<'e> {
             }
             progress.at(done);
         }
-        let mut next = Some(None);
+        let held = self.save_meetings().await?;
+        let (mut table, mut next) = (CsvWriter::new(DECISION_HEADINGS), Some(None));
         while let Some(cursor) = next {
             let target = proposals::LIST.target().with("limit", PAGE).with_some("cursor", cursor);
             let page = self.client.read(&target).await?;
@@ -120,11 +126,22 @@ impl<'e> Exporter<'e> {
             let (proposals, cursor) = page.value.into_parts();
             for (proposal, text) in proposals.iter().zip(&texts) {
                 self.save_proposal(proposal, text).await?;
+                if let Some(row) = decision_row(proposal, &held, |id| OptionLabels::of(proposal).name(id)) {
+                    table.row(row);
+                }
             }
             next = cursor.map(Some);
         }
+        self.folder.write(DECISION_TABLE, &table.for_excel())?;
+        let drafts = self.client.read_all(&drafts::LIST.target().largest_pages()).await;
+        for draft in self.permitted(drafts)?.unwrap_or_default() {
+            self.save_files(draft_file(&draft)).await?;
+        }
         let list = agents::LIST.target().largest_pages();
         self.counts.members = self.merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(())).await?.listed;
+        let mut table = CsvWriter::new(MEMBER_HEADINGS);
+        self.folder.listed::<Agent>(MEMBERS)?.iter().for_each(|member| table.row(member_row(member)));
+        self.folder.write(MEMBER_TABLE, &table.for_excel())?;
         self.save_list(governance::DELEGATIONS.target().largest_pages(), DELEGATIONS).await?;
         self.save_list(governance::PARAMETERS.target().largest_pages(), PARAMETERS).await?;
         self.save_checkpoint().await?;
@@ -239,14 +256,39 @@ impl<'e> Exporter<'e> {
             self.counts.erased_since += 1;
             return Ok(());
         }
-        for (name, target) in follow_ups(no) {
-            match existing(self.client.fetch(&target).await) {
-                Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403) => self.counts.forbidden += 1,
-                Ok(Some(answer)) => self.folder.write(&name, &String::from_utf8_lossy(&answer.body))?,
-                absent => drop(absent?),
+        self.save_files(follow_ups(no)).await?;
+        self.folder.write(&record, &text)
+    }
+
+    async fn save_meetings(&mut self) -> Result<Vec<MeetingAnswer>, Failure> {
+        let (listed, mut held) = (self.client.read_all(&meetings::LIST.target().largest_pages()).await, Vec::new());
+        for meeting in self.permitted(listed)?.unwrap_or_default() {
+            held.push(self.client.read(&meetings::READ.of(meeting.meeting_id)).await?.value);
+            self.save_files(meeting_files(meeting.meeting_id)).await?;
+        }
+        Ok(held)
+    }
+
+    async fn save_files(&mut self, files: impl IntoIterator<Item = (String, Target<Raw>)>) -> Result<(), Failure> {
+        for (name, target) in files {
+            let answer = self.client.fetch(&target).await;
+            if let Some(answer) = self.permitted(answer)? {
+                name.match_indices('/').try_for_each(|(end, _)| self.folder.create(&name[..end]))?;
+                self.folder.write(&name, &String::from_utf8_lossy(&answer.body))?;
             }
         }
-        self.folder.write(&record, &text)
+        Ok(())
+    }
+
+    /// Returns `None` if the node has no such thing, or does not give it to this caller.
+    fn permitted<T>(&mut self, answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
+        match existing(answer) {
+            Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403) => {
+                self.counts.forbidden += 1;
+                Ok(None)
+            }
+            answer => answer,
+        }
     }
 
     /// A bundle has the ballots, the electors and the count. Until each round has one, they are saved as the node lists them.

@@ -127,7 +127,7 @@ fn check(
     }
     for fact in [
         "completeness: nothing proves that no decision is missing",
-        "other files: the members, the states of proposals, appeals, reports and comments are the node's word",
+        "other files: the members, the states of proposals, appeals, reports, comments, drafts, meetings and tables are the node's word",
     ] {
         printed.print(Check::Unproven(fact.to_owned()));
     }

@@ -16,6 +16,7 @@ mod meetings;
 mod nested;
 mod outcomes;
 mod pages;
+mod records;
 mod secret;
 #[path = "../../../api/tests/support/mod.rs"]
 mod support;

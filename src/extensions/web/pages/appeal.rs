@@ -109,6 +109,10 @@ impl AppealView {
         }
     }
 
+    pub(super) fn is_voted_again(&self) -> bool {
+        self.verdict.as_ref().is_some_and(|verdict| verdict.is_revote)
+    }
+
     fn has_appellant(&self, id: &str) -> bool {
         self.dismissed.iter().flat_map(|(earlier, _)| earlier).chain(&self.appellants).any(|it| it.person.id == id)
     }
@@ -193,7 +197,7 @@ impl AppealRights {
     ) -> Result<Self, ApiError> {
         let is_appealable =
             matches!(proposal.status.known(), Some(Status::Approved | Status::Executed | Status::Appealed));
-        let is_second = appeal.and_then(|appeal| appeal.verdict.as_ref()).is_some_and(|verdict| verdict.is_revote);
+        let is_second = appeal.is_some_and(AppealView::is_voted_again);
         if !is_approved(proposal) || !is_appealable || is_second {
             return Ok(Self::default());
         }

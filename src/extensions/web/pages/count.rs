@@ -87,19 +87,10 @@ impl VoteCount {
         self.results.full_result.is_none() && withheld(&self.results).is_none()
     }
 
-    /// The votes for and against and the abstentions, with a share for each.
-    fn sides(&self, heading: Text, shares: [Option<Text>; 3]) -> FigureTable {
+    /// The votes for and against and the abstentions, with the shares that are compared with the threshold.
+    fn sides(&self) -> FigureTable {
         let heads = self.results.results.breakdown;
         let heads = [heads.r#for, heads.against, heads.abstain];
-        FigureTable {
-            heading: t!("count-answer"),
-            rows: vec![t!("side-for"), t!("side-against"), t!("side-abstain")],
-            columns: vec![column(t!("count-votes"), heads.map(Some)), column(heading, shares)],
-        }
-    }
-
-    /// The sides with the shares that are compared with the threshold.
-    fn deciding_sides(&self) -> CountTable {
         let shares = DecidingShares::of(&self.results);
         let heading =
             if shares.is_some_and(|shares| shares.is_weighted) { t!("count-share-weight") } else { t!("count-share") };
@@ -109,7 +100,11 @@ impl VoteCount {
             let abstain = shares.abstain.map(percent);
             [Some(written(shares.favour)), Some(written(shares.against)), abstain]
         });
-        CountTable::new(self.sides(heading, cells.unwrap_or_default()), Some(1))
+        FigureTable {
+            heading: t!("count-answer"),
+            rows: vec![t!("side-for"), t!("side-against"), t!("side-abstain")],
+            columns: vec![column(t!("count-votes"), heads.map(Some)), column(heading, cells.unwrap_or_default())],
+        }
     }
 
     /// All options of a budget, the funded ones first. `approvals` are the votes of the others, if they are known.
@@ -187,7 +182,7 @@ impl CountView {
         let shown = left_out.iter().take(LEFT_OUT_SHOWN);
         let mut view = Self {
             id: proposal.proposal_id.to_string(),
-            table: count.has_sides().then(|| count.deciding_sides()),
+            table: count.has_sides().then(|| CountTable::new(count.sides(), Some(1))),
             left_out: shown.map(|(id, why)| (names.of(id), why.clone())).collect(),
             left_out_count: results.results.excluded,
             ..Self::default()
@@ -344,11 +339,7 @@ pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
     let count = VoteCount::read(api, &proposal).await?;
     let table = count.and_then(|count| match &count.by_option {
         Some(by_option) => Some(by_option.sheet(&count.names).table),
-        None => count.has_sides().then(|| {
-            let shares = count.results.present.map_or(count.results.results.weighted_results, |it| it.shares);
-            let shares = [shares.r#for, shares.against, shares.abstain].map(|share| Some(percent(share.0)));
-            count.sides(t!("count-share-voting-power"), shares)
-        }),
+        None => count.has_sides().then(|| count.sides()),
     });
     let table = table.ok_or_else(|| ApiError {
         status: 404,

@@ -5,14 +5,16 @@ use std::io::{Cursor, Write as _};
 use std::sync::LazyLock;
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS, EVIDENCE, ExportHead,
-    GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, PARAMETERS, RECORD, RESULTS, VERSION, VOTES, follow_ups, of_proposal,
-    proof_name,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISION_HEADINGS, DECISION_TABLE, DECISIONS, DELEGATIONS, DOCUMENT,
+    ELECTORS, EVIDENCE, ExportHead, GENESIS, HEAD, MANIFEST, MEMBER_HEADINGS, MEMBER_TABLE, MEMBERS, Manifest,
+    PARAMETERS, RECORD, RESULTS, VERSION, VOTES, decision_row, draft_file, follow_ups, meeting_files, member_row,
+    of_proposal, proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
-use aegis_answers::{Page, Raw, Target, agents, committee, erasures, governance, node, votes};
+use aegis_answers::{Page, Raw, Target, agents, committee, drafts, erasures, governance, meetings, node, votes};
 use aegis_crypto::Digest;
+use aegis_explain::OptionLabels;
 use aegis_ledger::ProposalNo;
 use askama::Template;
 use bytes::Bytes;
@@ -26,6 +28,7 @@ use crate::api::{Api, ApiError, read, statement_in};
 use crate::page::HtmlPage;
 use crate::scripts::Script;
 use crate::shell::Shell;
+use crate::spreadsheet;
 
 pub(super) const FILE: &str = "export.zip";
 /// The file is made in memory. This is enough for about 40,000 ballots.
@@ -123,7 +126,18 @@ impl ZippedExport<'_> {
             self.add(&of_proposal(*proposal.proposal_id, RECORD), record.as_bytes())?;
             self.add_proposal(proposal, &bundled).await?;
         }
-        self.add_list(MEMBERS, agents::LIST.target().with("space", space)).await?;
+        let mut held = Vec::new();
+        for meeting in self.visible(meetings::LIST.target().with("space", space)).await? {
+            held.push(read(self.api, meetings::READ.of(meeting.meeting_id)).await?);
+            self.add_files(meeting_files(meeting.meeting_id).into()).await?;
+        }
+        let drafts = self.visible(drafts::LIST.target().with("space", space)).await?;
+        self.add_files(drafts.iter().filter_map(draft_file).collect()).await?;
+        let rows = proposals.iter().filter_map(|it| decision_row(it, &held, |id| OptionLabels::of(it).name(id)));
+        self.add(DECISION_TABLE, spreadsheet::texts(DECISION_HEADINGS, rows).as_bytes())?;
+        let (members, lines) = self.list(agents::LIST.target().with("space", space)).await?;
+        self.add(MEMBERS, lines.concat().as_bytes())?;
+        self.add(MEMBER_TABLE, spreadsheet::texts(MEMBER_HEADINGS, members.iter().map(member_row)).as_bytes())?;
         self.add_list(DELEGATIONS, governance::DELEGATIONS.target().with("space", space)).await?;
         self.add_list(PARAMETERS, governance::PARAMETERS.target().with("space", space)).await?;
         if shell.has_committee {
@@ -173,7 +187,11 @@ impl ZippedExport<'_> {
                 self.add(&of_proposal(no, RESULTS), &results)?;
             }
         }
-        for (name, target) in follow_ups(no) {
+        self.add_files(follow_ups(no).into()).await
+    }
+
+    async fn add_files(&mut self, files: Vec<(String, Target<Raw>)>) -> Result<(), ExportError> {
+        for (name, target) in files {
             if let Some(content) = self.get_if_there(&target).await? {
                 self.add(&name, &content)?;
             }
@@ -197,6 +215,14 @@ impl ZippedExport<'_> {
     async fn add_list<P: Page + DeserializeOwned>(&mut self, name: &str, list: Target<P>) -> Result<(), ExportError> {
         let (_, lines) = self.list(list).await?;
         self.add(name, lines.concat().as_bytes())
+    }
+
+    /// Returns the items of a list. One that the reader may not see has none.
+    async fn visible<P: Page + DeserializeOwned>(&mut self, list: Target<P>) -> Result<Vec<P::Item>, ExportError> {
+        match self.list(list).await {
+            Err(ExportError::Api(error)) if error.is_hidden() => Ok(Vec::new()),
+            found => Ok(found?.0),
+        }
     }
 
     /// Returns the items of a list, and each as a line with the text that the node has sent.

@@ -12,6 +12,7 @@ use jiff::civil::Date;
 use jiff::tz::{Offset, TimeZone};
 use jiff::{Timestamp, ToSpan as _};
 
+use super::appeal::AppealView;
 use super::count::CountView;
 use super::decisions::listed_space;
 use super::markdown::Description;
@@ -53,6 +54,7 @@ struct MinutesItem {
     author: Person,
     closed_at: Option<Moment>,
     headline: Headline,
+    appeal: Option<AppealView>,
     description: Description,
     count: CountView,
     participants: Participants,
@@ -175,6 +177,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, request: &BrowserReque
             author: names.of(&proposal.author),
             closed_at: proposal.state.closed_at.map(Moment::from),
             headline,
+            appeal: AppealView::read(api, &proposal).await?,
             description: Description::of(&proposal),
             count,
             participants: Participants::read(api, &proposal).await?,

@@ -1,11 +1,11 @@
 //! Says in a few words where a proposal stands, and how it ended.
 
-use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
+use aegis_answers::{Extensible, meetings};
 use aegis_explain::lacking_support;
 use aegis_explain::meeting::title_of;
 use aegis_explain::results::{brief_support, is_tie_approved};
-use aegis_explain::{DocumentEffect, ElectionOutcome, name_list, status_name};
+use aegis_explain::{DocumentEffect, ElectionOutcome, OptionLabels, name_list, status_name};
 use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Outcome, ProposalType, Status};
 use askama::Template;
@@ -14,7 +14,7 @@ use askama::filters::HtmlSafe;
 use super::count::{CountView, VoteCount};
 use super::count_bar::CountBar;
 use super::way::Certainty;
-use crate::api::{Api, ApiError};
+use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 
 use crate::people::{Names, Person};
@@ -52,6 +52,16 @@ impl StateMark {
         Self { class, words }
     }
 
+    pub(super) fn by_lot() -> Self {
+        Self::good(t!("meeting-decided-lot"))
+    }
+
+    /// Returns the mark of the result that holds. If a lot has decided a tie, it also returns who is elected.
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<(Self, Option<Text>), ApiError> {
+        let lot = lot_result(api, proposal).await?;
+        Ok((if lot.is_some() { Self::by_lot() } else { Self::of_proposal(proposal) }, lot))
+    }
+
     /// Takes the shape of a result from an outcome that the committee can still contest.
     fn with(self, certainty: Option<Certainty>) -> Self {
         match certainty {
@@ -84,6 +94,18 @@ impl StateMark {
             _ => Self::bad(status_name(status).capitalised()),
         }
     }
+}
+
+async fn lot_result(api: &dyn Api, proposal: &Proposal) -> Result<Option<Text>, ApiError> {
+    let Some(id) = proposal.state.meeting().filter(|_| !proposal.state.tied.is_empty()) else {
+        return Ok(None);
+    };
+    let (meeting, labels) = (read(api, meetings::READ.of(id)).await?, OptionLabels::of(proposal));
+    Ok(meeting.drawn(*proposal.proposal_id).map(|drawn| {
+        let names = name_list(&labels.names(proposal.elected_with(drawn)));
+        let winners = name_list(&labels.names(drawn));
+        Text::paragraph([t!("election-elected", names), t!("meeting-lot-fell-on", winners)])
+    }))
 }
 
 pub(super) fn is_approved(status: &Extensible<Status>) -> bool {
@@ -137,6 +159,14 @@ impl Headline {
         Self { mark, is_awaited: false, options, why: why.map(|why| why.sentence().figures()).collect() }
     }
 
+    /// Like [`Self::new`], but a lot takes the place of the tie that it has decided.
+    pub(super) async fn read(api: &dyn Api, proposal: &Proposal, count: Option<&VoteCount>) -> Result<Self, ApiError> {
+        Ok(match StateMark::read(api, proposal).await? {
+            (mark, Some(lot)) => Self { mark, is_awaited: false, options: vec![lot], why: Vec::new() },
+            (_, None) => Self::new(proposal, count),
+        })
+    }
+
     pub(super) fn with(self, certainty: Option<Certainty>) -> Self {
         Self { mark: self.mark.with(certainty), is_awaited: certainty == Some(Certainty::Awaited), ..self }
     }
@@ -158,7 +188,7 @@ pub(super) async fn minuted_result(
             return Ok(None);
         };
         let view = CountView::read(api, proposal, &count).await?;
-        Ok(Some((Headline::new(proposal, Some(&count)), view)))
+        Ok(Some((Headline::read(api, proposal, Some(&count)).await?, view)))
     };
     let unreadable = || Some((Headline::new(proposal, None), CountView::unreadable()));
     Ok(unless_unreadable(read.await)?.unwrap_or_else(unreadable))
@@ -260,14 +290,15 @@ impl ProposalRow {
                 None
             };
             let certainty = Certainty::of(shell, &proposal);
+            let (mark, lot) = StateMark::read(api, &proposal).await?;
             rows.push(Self {
                 certainty,
                 bar: CountBar::of(&proposal, count.as_ref()),
                 id: proposal.proposal_id.to_string(),
                 author: names.of(&proposal.author),
-                mark: StateMark::of_proposal(&proposal).with(certainty),
+                mark: mark.with(certainty),
                 at: time_of(&proposal),
-                summary: summary(&proposal, count.as_ref()),
+                summary: lot.unwrap_or_else(|| summary(&proposal, count.as_ref())),
                 title: title_of(&proposal).plain(),
             });
         }

@@ -80,7 +80,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell, proposal: Proposal) -> Res
         author: Names::read(api, [&proposal.author]).await?.of(&proposal.author),
         closed_at: proposal.state.closed_at.map(Moment::from),
         round: proposal.state.round,
-        headline: Headline::new(&proposal, count.as_ref()).with(proof.certainty),
+        headline: Headline::read(api, &proposal, count.as_ref()).await?.with(proof.certainty),
         finality: results.and_then(|results| finality(results, |at| Moment::from(at).to_text())),
         count: count_view,
         description: Description::of(&proposal),

@@ -1,13 +1,14 @@
 //! The results of a search.
 
-use aegis_answers::search::{self, SearchHit, SearchPassage, SearchResults};
-use aegis_answers::{Target, people};
-use aegis_explain::ProblemReason;
+use aegis_answers::search::{self, SearchHit, SearchPassage, SearchResults, TextKind};
+use aegis_answers::{Target, people, proposals};
 use aegis_language::Text;
+use aegis_ledger::ProposalNo;
 use askama::Template;
 
-use super::outcome::StateMark;
-use crate::api::{Api, ApiError, read, visible_items};
+use super::meetings::MeetingRow;
+use super::outcome::{ProposalRow, StateMark};
+use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::people::{Names, Person};
@@ -26,6 +27,9 @@ const PEOPLE_SHOWN: usize = 20;
 struct SearchPage {
     shell: Shell,
     query: String,
+    /// The proposal whose id was searched for.
+    named: Vec<ProposalRow>,
+    meetings: Vec<MeetingRow>,
     people: Vec<Person>,
     hits: Vec<FoundText>,
     /// Why nothing was searched, for example because there is no word.
@@ -43,13 +47,18 @@ struct FoundText {
 }
 
 impl FoundText {
-    fn new(hit: SearchHit, names: &Names) -> Self {
-        Self {
-            status: StateMark::of(&hit.status),
-            submitted: hit.created_at.into(),
-            voter: hit.agent_id.as_ref().map(|id| names.of(id)),
-            hit,
+    async fn read_all(api: &dyn Api, hits: Vec<SearchHit>) -> Result<Vec<Self>, ApiError> {
+        let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
+        let mut found: Vec<Self> = Vec::new();
+        for hit in hits {
+            let status = match found.last().filter(|last| *last.hit.proposal_id == *hit.proposal_id) {
+                Some(last) => last.status.clone(),
+                None => StateMark::read(api, &read(api, proposals::READ.of(hit.proposal_id)).await?).await?.0,
+            };
+            let voter = hit.agent_id.as_ref().map(|id| names.of(id));
+            found.push(Self { status, submitted: hit.created_at.into(), voter, hit });
         }
+        Ok(found)
     }
 }
 
@@ -59,38 +68,36 @@ fn target(query: &str, cursor: Option<&str>) -> Target<SearchResults> {
     target.with_some("cursor", cursor)
 }
 
-fn refusal_text(error: &ApiError) -> Text {
-    let english = format!("{}.", error.detail);
-    match error.reason.as_ref().and_then(ProblemReason::text) {
-        Some(text) => Text::english_or(english, text.sentence()),
-        None => Text::untranslated(english),
-    }
-}
-
 pub(super) async fn page(api: &dyn Api, shell: Shell, request: &BrowserRequest<'_>) -> Result<HtmlPage, ApiError> {
     let query = request.parameter("q").unwrap_or_default();
     let cursor = request.parameter("cursor");
     let search = target(&query, cursor.as_deref()).with("limit", SHOWN);
     let (hits, next, refusal) = match read(api, search).await {
         Ok(results) => (results.hits, results.next_cursor, None),
-        Err(error) if error.status == 400 => (Vec::new(), None, Some(refusal_text(&error))),
+        Err(ApiError { status: 400, reason: Some(reason), .. }) if let Some(text) = reason.text() => {
+            (Vec::new(), None, Some(text.sentence()))
+        }
         Err(error) => return Err(error),
     };
-    let mut members = Vec::new();
+    let (mut named, mut meetings, mut members) = (None, Vec::new(), Vec::new());
     if refusal.is_none() && cursor.is_none() {
+        if let Ok(id) = query.trim().to_lowercase().parse::<ProposalNo>() {
+            named = read_if_visible(api, proposals::READ.of(id)).await?;
+        }
+        meetings = MeetingRow::found(api, &shell, &query).await?;
         let list = people::LIST.target().with("space", shell.space_name());
         let list = list.with("q", &query).with("limit", PEOPLE_SHOWN);
         members = visible_items(api, list.stale()).await?;
     }
     let next = next.as_deref().map(|cursor| link("/search", &[("q", Some(&query)), ("cursor", Some(cursor))]));
-    let names = Names::read(api, hits.iter().filter_map(|hit| hit.agent_id.as_ref())).await?;
-    let hits = hits.into_iter().map(|hit| FoundText::new(hit, &names));
     let page = SearchPage {
         download: link("/search/results.csv", &[("q", Some(&query))]),
         next,
         refusal,
         people: members.iter().map(Person::from).collect(),
-        hits: hits.collect(),
+        named: ProposalRow::read_all(api, &shell, Vec::from_iter(named)).await?,
+        meetings,
+        hits: FoundText::read_all(api, hits).await?,
         query,
         shell,
     };

@@ -107,6 +107,7 @@ appeal-reviewed-appeal-decision-stands = { $reviewer } ha revisado la apelación
 appeal-reviewers-or-members = Los revisores pueden resolver hasta el { $until }. Si no resuelven, la decisión se mantiene, salvo que hayan apelado { $needed } miembros. En ese caso, todos votan de nuevo.
 appeal-appellants-outnumber = Nadie resolvió la apelación a tiempo, y han apelado suficientes miembros: <b>los miembros votan por segunda vez, y ese resultado es definitivo</b>.
 appeal-nobody-decided-appeal = Nadie resolvió la apelación a tiempo, así que <b>la decisión se mantiene</b>.
+appeal-result-of-second-vote = El resultado anterior es el de la segunda votación. La primera había aprobado la propuesta.
 appeal-title = Apelación: { $title }
 appeal-heading = La apelación contra
 appeal-heading-new = Apelar contra
@@ -460,7 +461,6 @@ count-abstained = { $abstained ->
   }
 count-vote-secret-ballots = La votación fue secreta: las papeletas están cifradas; nadie ajeno al proyecto ha revisado aún las pruebas criptográficas.
 count-with-gain = { $votes } (+{ $gained })
-count-share-voting-power = Proporción del peso de los votos
 count-count = El recuento de { $id }
 count-stage-index = Etapa { $index }
 count-unreadable = No se puede leer este recuento. El motivo está en el registro del servidor.
@@ -686,7 +686,7 @@ election-if-nothing-else-separates = Si nada más distingue a las opciones empat
 
 export-export-everything = Exportar todo
 export-only-members-can = Aquí solo los miembros pueden exportar su grupo.
-export-export-your-groups = La exportación contiene los miembros, las propuestas, los comentarios y las decisiones de su grupo, con las papeletas firmadas. Cualquiera puede comprobarla sin este sitio. No incluye las respuestas ocultas para usted.
+export-export-your-groups = La exportación contiene los miembros, las propuestas, los borradores, los comentarios, las actas y las decisiones de su grupo, con las papeletas firmadas. Cualquiera puede comprobarla sin este sitio. No incluye las respuestas ocultas para usted.
 export-decisions-whose-ballots = Decisiones cuyas papeletas se eliminaron: { $decisions_without_ballots }. Esas papeletas solo están en una exportación anterior, así que consérvela también.
 export-your-group-too = Su grupo tiene demasiados datos para una descarga. Este comando no tiene límite:
 export-save-export = Guardar la exportación

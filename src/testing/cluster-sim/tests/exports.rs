@@ -94,8 +94,12 @@ fn an_export_has_what_a_deletion_removes() {
             }
         };
         let_orders_act(cluster);
+        cluster.cli_ok("draft create --title Cellar --space board --agent bob --key bob.pem");
         cluster.cli_ok("space export board --dir out");
+        assert!(is_exported(cluster, "out/drafts", "Cellar"));
         cluster.cli_ok("space record-export board --dir out");
+        assert!(cluster.read("out/members.csv").contains(".absent,"));
+        assert!(cluster.read("out/decisions.csv").contains("\nprop_1,Roof,approved,"));
         let phone = SecretKey::from_pem(&cluster.read("phone.pem")).unwrap();
         let phone = serde_json::json!(aegis_crypto::Jwk::from(phone.public()));
         assert!(is_exported(cluster, "out", phone["x"].as_str().unwrap()));

@@ -20,12 +20,15 @@ pub struct Hall {
     pub room: Room,
     pub api: ApiWorld,
     pub language: Language,
+    /// Comments and drafts can be read only with a token.
+    pub token: Option<&'static str>,
 }
 
 impl Api for Hall {
     fn get<'a>(&'a self, target: &'a Target<Raw>) -> BoxFuture<'a, Result<Bytes, ApiError>> {
         Box::pin(async {
-            let answer = self.api.get(target.as_str()).send().await;
+            let answer =
+                self.token.iter().fold(self.api.get(target.as_str()), |it, token| it.token(token)).send().await;
             let text = |name: &str| answer.json()[name].as_str().unwrap().to_owned();
             match answer.status.as_u16() {
                 200 => Ok(answer.body),
@@ -126,10 +129,10 @@ impl Hall {
         world.now = 7_000_000_000_000;
         let room = Room::planned_in(world.and_agents(MEMBERS), MEMBERS, rules);
         let api = ApiWorld::over(TestNode::new(room.world.genesis.clone()), |_| ()).await;
-        Self { room, api, language: Language::ENGLISH }
+        Self { room, api, language: Language::ENGLISH, token: None }
     }
 
-    async fn respond(&self, member: u32, address: &str, form: Option<&str>) -> Page {
+    pub async fn body(&self, member: u32, address: &str, form: Option<&str>) -> (u16, Vec<u8>) {
         if self.api.node.index() != self.room.world.index {
             let World { ledger, tables, index, .. } = self.room.world.again();
             *self.api.node.state.lock().unwrap() = TestNodeState { ledger, tables, index };
@@ -145,9 +148,14 @@ impl Hall {
             form,
         };
         let page = aegis_web::respond(self, request).await.unwrap();
-        let html = String::from_utf8(page.body.into()).unwrap();
-        assert_eq!(page.status, 200, "{address}: {}", words_in(&html));
-        Page { path: path.to_owned(), html }
+        (page.status, page.body.into())
+    }
+
+    async fn respond(&self, member: u32, address: &str, form: Option<&str>) -> Page {
+        let (status, body) = self.body(member, address, form).await;
+        let html = String::from_utf8(body).unwrap();
+        assert_eq!(status, 200, "{address}: {}", words_in(&html));
+        Page { path: address.split('?').next().unwrap().to_owned(), html }
     }
 
     pub async fn page(&self, member: u32, address: &str) -> Page {

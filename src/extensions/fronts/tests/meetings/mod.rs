@@ -5,9 +5,11 @@ mod walk;
 
 use aegis_language::Language;
 use aegis_ledger::{Outcome, Principal, ProposalNo, acts};
-use aegis_testkit::room::{CHAIR, LAST_CALL_S};
+use aegis_testkit::room::{CHAIR, LAST_CALL_S, SECRETARY};
 use serde_json::{Value, json};
 
+use crate::records::unzipped;
+use crate::support::world::ADMIN;
 use hall::{Hall, Page};
 
 #[track_caller]
@@ -95,6 +97,40 @@ async fn a_second_seat_gets_its_run_off_and_a_lot_is_shown_before_it_is_signed()
     hall.room.decide(ProposalNo(no.0 + 1), &["option-02", "option-03"]);
     let form = follow(&hall, "/lot?").await.forms().remove(0).with("winners", "option-03");
     assert_says(&hall.send(CHAIR, &form).await.unwrap(), "The lot fell on Fir");
+}
+
+#[tokio::test]
+async fn every_record_has_the_result_of_a_lot_once_it_is_confirmed() {
+    let (mut hall, proposal) = running(&election(&json!({"tie": "undecided"}))).await;
+    hall.room.decide(proposal, &["option-02", "option-03"]);
+    let (meeting, own) = (hall.room.id, format!("/{proposal}"));
+    for (member, counts) in [(CHAIR, false), (4, true)] {
+        hall.room.act(member, acts::RecordLot { meeting, proposal, winners: vec!["option-03".to_owned()] }).unwrap();
+        for path in ["/minutes?from=2020-01-01&to=2999-01-01", "/decisions", "/search?q=fee", &own] {
+            let words = hall.page(5, path).await.words();
+            assert_eq!(words.contains("Decided by lot"), counts, "{path}: {words}");
+            assert_eq!(words.contains("Elected: Fir."), counts && !path.contains("search"), "{path}: {words}");
+            assert!(!counts || !(words.contains("No decision") || words.contains("decides nothing")), "{words}");
+        }
+    }
+    let digest = hall.room.draft("The caretaker was thanked").digest;
+    for officer in [CHAIR, SECRETARY] {
+        hall.room.act(officer, acts::SignMinutes { meeting, digest }).unwrap();
+    }
+    hall.token = Some(ADMIN);
+    let files = unzipped(hall.body(5, "/export.zip", None).await.1);
+    assert!(files[&format!("meetings/{meeting}/minutes.json")].contains("The caretaker was thanked"));
+    assert!(files["decisions.csv"].contains(&format!("{proposal},Fee,decided_by_lot,Fir,")), "{files:?}");
+}
+
+#[tokio::test]
+async fn a_meeting_is_found_by_its_title() {
+    let (hall, _) = running(&json!({})).await;
+    for (words, is_found) in [("GENERAL+meet", true), ("general+strike", false)] {
+        let page = hall.page(5, &format!("/search?q={words}")).await;
+        assert_eq!(page.link(&format!("/meetings/{}", hall.room.id)).is_some(), is_found);
+        assert_eq!(page.words().contains("Nothing was found"), !is_found);
+    }
 }
 
 #[tokio::test]

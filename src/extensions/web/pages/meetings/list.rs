@@ -41,6 +41,13 @@ pub(super) fn mark_of(meeting: &MeetingSummary) -> StateMark {
 }
 
 impl MeetingRow {
+    /// Returns the meetings of the reader's space whose titles have the words.
+    pub(in crate::pages) async fn found(api: &dyn Api, shell: &Shell, words: &str) -> Result<Vec<Self>, ApiError> {
+        let list = meetings::LIST.target().with("space", shell.space_name()).with("q", words);
+        let found = visible_items(api, list.largest_pages().stale()).await?;
+        Ok(found.into_iter().map(|meeting| Self { meeting, task: None }).collect())
+    }
+
     /// Returns the meetings of the reader's space that were called and are not over, the next one first.
     pub(in crate::pages) async fn coming(api: &dyn Api, shell: &Shell) -> Result<Vec<Self>, ApiError> {
         let list = meetings::LIST.target().with("space", shell.space_name()).with("limit", SHOWN);

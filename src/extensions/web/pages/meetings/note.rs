@@ -184,9 +184,7 @@ pub(super) fn mark_of(meeting: &MeetingAnswer, item: &ItemAnswer) -> StateMark {
     match item.replaced_by {
         None if is_unopened(item) && !Agenda(meeting).goes_on() => StateMark::bad(t!("meeting-not-voted-on")),
         Some(_) => StateMark::bad(t!("meeting-mark-replaced")),
-        None if item.lot.as_ref().is_some_and(|lot| lot.witness.is_some()) => {
-            StateMark::good(t!("meeting-decided-lot"))
-        }
+        None if meeting.drawn(*item.proposal_id).is_some() => StateMark::by_lot(),
         None if is_approved(&item.status) => StateMark::good(t!("meeting-decided")),
         None => StateMark::of(&item.status),
     }
