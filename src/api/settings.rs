@@ -35,6 +35,8 @@ pub struct ApiSettings {
     pub origins: Vec<HeaderValue>,
     /// The URL at which clients reach the cluster, no matter which node answers.
     pub public_url: Option<String>,
+    /// The registrar that the page for recovery codes asks, unless its address names one.
+    pub registrar_url: Option<String>,
     /// Whether requests are traced. This needs a global tracer provider.
     pub traces: bool,
     /// The limits of the HTTP listener.
@@ -55,6 +57,7 @@ impl ApiSettings {
             security: None,
             origins: Vec::new(),
             public_url: None,
+            registrar_url: None,
             traces: false,
             http: HttpLimits::default(),
             events: EventLimits::default(),

@@ -36,6 +36,7 @@ fn scope(key: &str) -> Option<Scope> {
         "cluster.level_max"
         | "api.origins"
         | "api.public_url"
+        | "api.registrar_url"
         | "api.trusted_proxies"
         | "api.connections_max"
         | "api.header_bytes_max"

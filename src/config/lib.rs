@@ -125,6 +125,8 @@ pub struct ApiConfig {
     pub origins: Vec<PageOrigin>,
     /// The address at which users reach the cluster, no matter which node answers.
     pub public_url: Option<PublicUrl>,
+    /// The registrar's address, if it is not `/registrar` below `public_url`.
+    pub registrar_url: Option<PublicUrl>,
     /// Proxies that are trusted to say where a request comes from.
     pub trusted_proxies: Vec<IpNetwork>,
     /// Whether proposals, votes, results and audit entries can be read without a token.
@@ -167,6 +169,7 @@ impl Default for ApiConfig {
             plain_http: false,
             origins: Vec::new(),
             public_url: None,
+            registrar_url: None,
             trusted_proxies: Vec::new(),
             open_reads: false,
             connections_max: 4_096,

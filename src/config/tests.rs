@@ -99,6 +99,7 @@ fn the_examples_show_the_defaults() {
         let api = ApiConfig {
             certificate: None,
             public_url: None,
+            registrar_url: None,
             key: None,
             reads_per_minute: None,
             writes_per_minute: None,

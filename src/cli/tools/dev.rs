@@ -67,6 +67,11 @@ fn serve(context: &mut Context<'_>, folder: &ClusterFolder, node: &NodePlan, arg
         config.api.events_listen.set_ip(args.listen);
         config.api.plain_http = true;
     }
+    // If the port is taken, the registrar listens on another one, which only its links name.
+    let registrar_port = node.ports.api.saturating_add(super::first_votes::REGISTRAR_PORT_STEP);
+    if std::net::TcpListener::bind((args.listen, registrar_port)).is_ok() {
+        config.api.registrar_url = format!("http://127.0.0.1:{registrar_port}").try_into().ok();
+    }
     let (ready, serving) = mpsc::channel();
     let stop = CancellationToken::new();
     std::thread::scope(|scope| {

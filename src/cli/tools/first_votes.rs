@@ -18,7 +18,7 @@ use crate::tools::trial_registrar::TrialRegistrar;
 /// The voting period, in seconds.
 const OPEN_S: u32 = 7 * 86_400;
 /// The registrar's port is this much above that of the node which serves the pages.
-const REGISTRAR_PORT_STEP: u16 = 7;
+pub(crate) const REGISTRAR_PORT_STEP: u16 = 7;
 
 /// The registrar of a trial cluster, and the link for the first voter.
 pub(crate) struct FirstVotes {

@@ -46,7 +46,7 @@ fn every_changed_key_is_taken_over_or_named() {
             ("cluster.level_max", _) => json!(9),
             ("log.level", _) => json!("warn"),
             ("log.format", _) => json!("json"),
-            ("api.public_url", _) => json!("https://aegis.example.org"),
+            ("api.public_url" | "api.registrar_url", _) => json!("https://aegis.example.org"),
             ("api.origins", _) => json!(["https://example.org"]),
             ("api.trusted_proxies", _) => json!(["10.0.0.0/8"]),
             (_, Value::Bool(switch)) => json!(!switch),

@@ -16,7 +16,7 @@ use aegis_language::Language;
 use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage, LogoFile, NewsSubject};
 use axum::body::Body;
 use axum::extract::Request;
-use axum::response::{IntoResponse as _, Response};
+use axum::response::{IntoResponse as _, Redirect, Response};
 use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -53,6 +53,12 @@ impl Pages {
             return (StatusCode::SEE_OTHER, headers).into_response();
         }
         let path = head.uri.path().trim_start_matches('/').to_owned();
+        if let Some(registrar) = &self.edge.settings().registrar_url
+            && head.uri.path_and_query().is_some_and(|it| it == "/recover")
+        {
+            let query = form_urlencoded::Serializer::new(String::new()).append_pair("registrar", registrar).finish();
+            return Redirect::to(&format!("/recover?{query}")).into_response();
+        }
         let form = match (&head.method, path.as_str()) {
             (&Method::GET | &Method::HEAD, _) => None,
             // The node only renders the proposal, for its author to check.

@@ -88,6 +88,7 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
         traces,
         origins: api.origins.iter().map(header).collect(),
         public_url: api.public_url.clone().map(String::from),
+        registrar_url: api.registrar_url.clone().map(String::from),
         trusted_proxies: api.trusted_proxies.iter().map(|network| network.0).collect(),
         // The rest of Raft's queue is for the node itself.
         writes_max: count(config.raft.proposals_max - config.raft.proposals_max.div_ceil(8)).max(1),

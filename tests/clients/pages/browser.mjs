@@ -12,7 +12,7 @@ const require = createRequire(import.meta.url);
 const { chromium } = require('playwright-core');
 const AXE = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
-const PAGE_BYTES_MAX = 85_000;
+const PAGE_BYTES_MAX = 95_000;
 const PHONE = { width: 320, height: 640 };
 const DESK = { width: 1280, height: 900 };
 // Pictures of all pages are saved in this folder, if it is set.

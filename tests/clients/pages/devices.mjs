@@ -85,8 +85,12 @@ await sees(laptop, 'This code is right');
 // The code works at once, without an id.
 const tablet = await openWindow();
 await tablet.goto(ann.link);
-await press(tablet, 'Join');
+// The page keeps its layout, so that a second tap hits nothing else.
+await sees(tablet, 'You join as');
+const footer = await tablet.locator('footer').boundingBox();
+await tablet.locator('[data-do=join]').dblclick();
 await sees(tablet, 'This invitation was used already');
+assert.equal((await tablet.locator('footer').boundingBox()).y, footer.y);
 await tablet.goto(`${site}/recover`);
 for (const [typed, message] of [[code.slice(5), 'has 26 letters'], ['A'.repeat(26), 'This code does not work']]) {
   await tablet.getByLabel('Recovery code').fill(typed);
@@ -97,6 +101,19 @@ await examine(tablet, 'recover');
 await tablet.getByLabel('Recovery code').fill(code.toLowerCase().replaceAll(' ', '-'));
 await press(tablet, 'Use this code');
 await isHomeOf(tablet, ann);
+
+// Each browser that uses the code has a key of its own, and is revoked alone.
+const lostPhone = await openWindow();
+await lostPhone.goto(`${site}/recover`);
+await lostPhone.getByLabel('Recovery code').fill(code);
+await press(lostPhone, 'Use this code');
+await isHomeOf(lostPhone, ann);
+await tablet.goto(`${site}/keys`);
+assert.equal(await tablet.locator('[data-kid]').count(), 4);
+await tablet.locator('[data-kid]').last().getByText('Revoke', { exact: true }).click();
+await press(tablet, 'Yes, revoke it');
+await sees(lostPhone, 'The key in this browser does not work any more');
+await lostPhone.context().close();
 
 // Another device waits. The member is told, and can refuse it.
 async function linkForDevice(page) {
@@ -145,7 +162,7 @@ await row.getByText('Revoke', { exact: true }).click();
 await sees(laptop, 'Revoke 私の<i>電話?');
 await examine(laptop, 'keys-revoke');
 await press(laptop, 'Yes, revoke it');
-await laptop.locator('[data-kid]').nth(2).waitFor({ state: 'detached' });
+await laptop.locator('[data-kid]').nth(3).waitFor({ state: 'detached' });
 await seesAfterReload(phone, 'The key in this browser does not work any more');
 await thief.reload();
 await sees(thief, 'this key was refused');
@@ -225,6 +242,12 @@ await tab.getByRole('link', { name: 'Check your devices' }).click();
 await sees(tab, 'Add a device');
 await press(tab, 'I have checked my devices');
 await tab.getByText('Olga Berg asked for it').waitFor({ state: 'hidden' });
+
+// Every page offers a member who has signed out to sign in.
+await press(tab, 'Sign out');
+await sees(tab, 'Your key is still');
+await tab.goto(site);
+await tab.getByRole('link', { name: 'Sign in' }).waitFor();
 
 // A browser that cannot sign in for the moment does not say that its key is lost.
 await laptop.context().clearCookies();

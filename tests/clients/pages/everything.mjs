@@ -43,14 +43,13 @@ await aegis('space', 'role', cem.id, 'manager');
 export const read = async (path) => (await olga.page.request.get(`${site}/read${path}`)).json();
 export const propose = (title, ...options) => cem.run('propose', '--quiet', '--open', '--title', title, ...options);
 
-async function decide(title, ...options) {
-  const id = await propose(title, ...options);
+async function approve(id) {
   await Promise.all([cem.run('vote', id, 'for'), dora.run('vote', id, 'for'), vote(olga.page, id, 'For'), vote(ben.page, id, 'For')]);
   return id;
 }
 
 const rules = { notice_days: 0, quorum_share: '1/4', quorum_members: 0, proxies: 2, weighted: false, only_noticed: false, last_call_s: 15 };
-await decide('Rules', '--type', 'configuration_change', '--content', JSON.stringify({ meeting_rules: rules }));
+await approve(await propose('Rules', '--type', 'configuration_change', '--content', JSON.stringify({ meeting_rules: rules })));
 const inAnHour = new Date(Date.now() + 3_600_000).toISOString();
 const plan = async (title, chair, secretary) => (await eventually(() => (
   json(cem, 'meeting', 'create', title, 'Hall', chair.id, secretary.id, '--starts-at', new Date().toISOString(), '--ends-at', inAnHour)
@@ -69,10 +68,18 @@ await Promise.all([cem, dora].map((agent) => agent.run('meeting', 'attend', runn
 await cem.run('meeting', 'open-vote', running, tied);
 await Promise.all([cem.run('vote', tied, 'oak'), dora.run('vote', tied, 'elm')]);
 
-const [appealable, final] = [await decide('Benches'), await decide('Roof', '--category', 'significant')];
+const appealable = await approve(await propose('Benches'));
+await olga.page.goto(`${site}/propose`);
+await olga.page.getByLabel('Title').fill('Roof');
+await olga.page.getByText('More settings').click();
+await olga.page.locator('#category').selectOption('significant');
+await olga.page.getByRole('button', { name: 'Check' }).click();
+await press(olga.page, 'Open voting');
+await olga.page.waitForURL(/\/prop_/);
+const final = await approve(new URL(olga.page.url()).pathname.slice(1));
 export const open = await propose('Lunch');
 await cem.run('gate', '--need', '1', '--of', olga.id, '--title', 'Deploy', '--detach', 'ticket', '--', 'true');
-const request = (await read('/approvals')).approvals[0].proposal_id;
+const request = (await read('/approvals')).approvals[0].approval_id;
 for (const path of [`meetings/${over}`, `${final}/report`]) {
   await olga.page.goto(`${site}/${path}`);
   if (path.startsWith('meetings')) await olga.page.getByText('End the meeting', { exact: true }).click();

@@ -76,7 +76,7 @@ for (const [change, shown] of [[['edit', id, '--field', 'title', '--old', 'Playg
   await page.locator('h1, #settings').getByText(shown).waitFor();
 }
 await press(page, 'Open voting');
-await page.waitForURL(/prop_/);
+await page.waitForURL(/\/prop_/);
 
 // Both pages follow a proxy, and nobody withdraws one by choosing nobody.
 await ben.page.goto(`${site}/meetings/${running}`);

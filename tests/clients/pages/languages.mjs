@@ -38,7 +38,7 @@ async function checkProposal({ page }) {
   await page.locator('details:has(#majority) > summary').click();
   await page.locator('#majority').selectOption('super_majority');
   await page.locator('#quorum').fill('60 %');
-  await page.locator('form[data-resumes] > p > [type=submit]').click();
+  await page.locator('form[action^="/propose"] > p > [type=submit]').click();
   await page.locator('button[name=document]').waitFor();
 }
 

@@ -111,7 +111,7 @@ await owner.goto(`${site}/propose`);
 await owner.getByLabel('Title').fill('A new roof');
 await owner.getByRole('button', { name: 'Check' }).click();
 await owner.getByRole('button', { name: 'Open voting' }).click();
-await owner.waitForURL(/prop_/);
+await owner.waitForURL(/\/prop_/);
 await ann.getByRole('link', { name: 'Let somebody vote for you' }).click();
 await shown(ann, /^2 members$/);
 await examine(ann, 'delegate');

@@ -41,7 +41,7 @@ for (const [number, [kind, answer]] of Object.entries(kinds).entries()) {
   await page.getByText('nobody can change it').waitFor();
   if (number === 3) await examine(page, 'check-ranking');
   await page.getByRole('button', { name: 'Open voting' }).click();
-  await page.waitForURL(/prop_/);
+  await page.waitForURL(/\/prop_/);
   await answer();
   await examine(page, `ballot-${number}`);
   await page.getByRole('button', { name: 'Vote', exact: true }).click();

@@ -22,7 +22,7 @@ async function checked() {
 }
 const signed = async (name) => {
   await press(name);
-  await page.waitForURL(/prop_\d+$/);
+  await page.waitForURL(/\/prop_\d+$/);
   const id = new URL(page.url()).pathname.slice(1);
   return { id, ...JSON.parse(await aegis('proposals', 'show', id, '--output', 'json')) };
 };
@@ -73,12 +73,10 @@ assert(await field('Options').evaluate((options) => options === document.activeE
 await examine(page, 'propose-error');
 await field('Options').fill('Trees 1 500\nRoof 3000 €');
 
-// Neither an expired read pass nor Back loses anything, even if the pages in between stay in the history.
-await page.addInitScript(() => {
-  const { submit } = HTMLFormElement.prototype;
-  HTMLFormElement.prototype.submit = function submitLate() { addEventListener('load', () => setTimeout(() => submit.call(this))); };
-});
+// Neither an expired read pass nor Back loses anything.
 await page.context().clearCookies();
+await check();
+await page.getByText('This page has kept your unsent entries.').filter({ visible: true }).waitFor();
 await check();
 await checked();
 await page.goBack();

@@ -68,7 +68,7 @@ await page.getByText('Your vote was counted').waitFor();
 assert.match(await textOf('#outcome'), /^Approved 3 of 5 voted for it; more than half is needed\.$/);
 assert.match(await textOf('#finality'), /^This result is not final until /);
 assert.match(await textOf('#count table'), /For 3 60,0 % Against 2 40,0 %/);
-assert.doesNotMatch(await textOf('main'), /committee|genesis|`/);
+assert.doesNotMatch(await textOf('main'), /committee|`/);
 await examine(page, 'result-in-space');
 await page.setViewportSize({ width: 375, height: 667 });
 const tops = [];

@@ -14,7 +14,7 @@ await page.getByRole('button', { name: 'Check' }).click();
 await page.getByText(`Everybody in ${space}`).waitFor();
 await examine(page, 'check-in-space');
 await page.getByRole('button', { name: 'Open voting' }).click();
-await page.waitForURL(/prop_/);
+await page.waitForURL(/\/prop_/);
 const proposal = new URL(page.url()).pathname;
 assert.equal(await page.locator('h1').innerText(), 'A new roof');
 

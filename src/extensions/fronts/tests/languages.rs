@@ -45,7 +45,7 @@ async fn the_policy_allows_the_script_in_each_language() {
     let world = ApiWorld::new().await;
     for language in Language::all().chain([Language::PSEUDO]) {
         let answer = get_in(&world, language.tag(), "/keys").await;
-        let (_, rest) = text(&answer).split_once(r#"<script type="module">"#).unwrap();
+        let (_, rest) = text(&answer).split_once(r#"<script type="module" data-name="Keys">"#).unwrap();
         let (script, _) = rest.split_once("</script>").unwrap();
         let allowed = format!("script-src 'sha256-{}'", STANDARD.encode(Digest::of(script)));
         let policy = answer.header("content-security-policy");

@@ -184,7 +184,13 @@ pub async fn words(world: &ApiWorld, path: &str, cookie: &str) -> String {
 
 pub fn words_in(html: &str) -> String {
     let main = html.split_once("<main").unwrap().1;
-    let tags = main.split_once("</main>").unwrap().0.split('<');
+    let main = main.split_once("</main>").unwrap().0;
+    // Every page has these notices, which only a script shows.
+    let (before, rest) = main.split_once(r#"<section class="notice" id="mark""#).unwrap_or((main, ""));
+    let before = before.lines().filter(|line| !line.contains(r#"data-notice="signed-out""#));
+    let after = rest.splitn(3, "</section>").nth(2).unwrap_or_default();
+    let main = Vec::from_iter(before.chain([after])).join("\n");
+    let tags = main.split('<');
     let texts: Vec<_> = tags.map(|tag| tag.split_once('>').unwrap().1).collect();
     let words: Vec<_> = texts.iter().flat_map(|it| it.split_whitespace()).collect();
     words.join(" ")

@@ -1,7 +1,7 @@
 // Keeps every open page true, as pages/live.rs describes.
 
 import { renewPass } from './keys/pass.js';
-import { FORM_IN_USE, identityOf, patch } from './patching.js';
+import { FORM_IN_USE, formsMissingFrom, identityOf, patch } from './patching.js';
 import { showState } from './reading.js';
 import { pause, requestPage } from './requests.js';
 
@@ -79,19 +79,21 @@ async function refreshNow() {
     page = await askForPage();
   }
   [isCutOff, refreshedAt, ownPauseMs] = [!page, Date.now(), (Date.now() - start) * PAUSE_FACTOR];
-  let outdated;
-  if (page && kindOf(page) === ownKind && page.documentElement.dataset.reader === reader) {
+  const isAlike = page && kindOf(page) === ownKind && page.documentElement.dataset.reader === reader;
+  let outdated = page && (isAlike ? formsMissingFrom(page) : new Set(document.querySelectorAll(FORM_IN_USE)));
+  if (page && outdated?.size) {
+    // The page stays as a whole, so that its form signs what it shows.
+    await show(page.querySelectorAll('#notices'));
+  } else if (page && isAlike) {
     outdated = await show(page.querySelectorAll('body > header, body > main'));
     document.title = page.title;
     document.dispatchEvent(new Event('refreshed'));
-  } else if (page) {
-    outdated = new Set(document.querySelectorAll(FORM_IN_USE));
-    await show(page.querySelectorAll('#notices'));
-    if (!outdated.size && Date.now() - leftAt > LEAVING_MS) location.reload();
+  } else if (page && Date.now() - leftAt > LEAVING_MS) {
+    location.reload();
   }
   isOutdated = outdated ? outdated.size > 0 : isOutdated;
   showMark();
-  refreshIn(page ? Number(liveOf(page).every) : 0);
+  refreshIn(page && isAlike ? Number(liveOf(page).every) : LEAVING_MS);
   return outdated;
 }
 

@@ -84,6 +84,7 @@ function pairChildren(sent, fresh) {
   const keys = [
     (element) => element.outerHTML,
     (element) => shapeOf(element) + element.getAttribute('class') + identityOf(element.querySelector('form')),
+    (element) => shapeOf(element) + element.getAttribute('class') + element.querySelector('h1, h2, summary')?.textContent,
     (element) => shapeOf(element) + element.getAttribute('class'),
     shapeOf,
   ];
@@ -187,6 +188,16 @@ class Patch {
     this.inserted.push(shown);
     return sent;
   }
+}
+
+/**
+ * Returns the forms in use that a fresh page has changed or dropped.
+ * @param {Document} fresh
+ */
+export function formsMissingFrom(fresh) {
+  const offered = [...fresh.forms].map(identityOf);
+  const missing = [...sentPage.querySelectorAll('form')].filter((form) => !offered.includes(identityOf(form)));
+  return new Set(missing.map(shownFor).filter((form) => form.matches(FORM_IN_USE)));
 }
 
 /**

@@ -60,6 +60,8 @@ export const requestPage = (address) => firstAnswer(() => new Promise((resolve) 
   request.open('GET', address);
   request.setRequestHeader('cache-control', 'no-cache');
   request.responseType = 'document';
+  // A proxy's refusal has no type, and would be parsed as XML.
+  request.overrideMimeType('text/html');
   request.timeout = LONG_POLL_MS;
   request.onloadend = () => resolve(request);
   request.send();

@@ -1762,7 +1762,7 @@ page-times-utc = Times are in UTC.
 page-times-your-time-zone = Times are in your time zone.
 page-served-node = Served by node { $node } of { $cluster }.
 page-own-data = This node reaches no leader, so it shows only what it has stored.
-page-entries-not-sent = This page has entries of yours that are not sent yet.
+page-entries-not-sent = This page has kept your unsent entries.
 
 ## picker
 

@@ -173,7 +173,7 @@ impl Hall {
             return Some(self.page(member, &format!("{}?{fields}", form.path)).await);
         }
         let world = &mut self.room.world;
-        let answer = match SignedForm::parse(&form.path, &fields) {
+        let answer = match SignedForm::parse(form.path.split('?').next().unwrap(), &fields) {
             None => return Some(self.respond(member, &form.path, Some(&fields)).await),
             Some(SignedForm::Proposal(document)) => world.propose_signed(member, &document).map(drop),
             Some(SignedForm::Act { act, .. }) => world.act(agent(member), *act).map(drop),
