@@ -54,6 +54,17 @@ async function actOnlyOnLoadedPages() {
       return act.apply(this, given);
     };
   }
+  // A page loads itself again when it becomes another kind of page, which can interrupt a visit.
+  const pages = Object.getPrototypeOf(page);
+  for (const name of ['goto', 'reload']) {
+    const visit = pages[name];
+    pages[name] = function visitAgainIfInterrupted(...given) {
+      return visit.apply(this, given).catch((error) => {
+        if (!/interrupted by another navigation|ERR_ABORTED/.test(error.message) || /chrome-error/.test(error.message)) throw error;
+        return visit.apply(this, given);
+      });
+    };
+  }
   await page.close();
 }
 await actOnlyOnLoadedPages();

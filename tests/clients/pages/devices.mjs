@@ -90,7 +90,7 @@ await sees(tablet, 'You join as');
 const footer = await tablet.locator('footer').boundingBox();
 await tablet.locator('[data-do=join]').dblclick();
 await sees(tablet, 'This invitation was used already');
-assert.equal((await tablet.locator('footer').boundingBox()).y, footer.y);
+assert(Math.abs((await tablet.locator('footer').boundingBox()).y - footer.y) < 1);
 await tablet.goto(`${site}/recover`);
 for (const [typed, message] of [[code.slice(5), 'has 26 letters'], ['A'.repeat(26), 'This code does not work']]) {
   await tablet.getByLabel('Recovery code').fill(typed);

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { examine, finish } from './browser.mjs';
-import { ben, cem, draft, eventually, json, lacks, olga, open, over, PAGES, press, read, running, sees, visit } from './everything.mjs';
+import { ben, cem, dora, draft, eventually, json, lacks, olga, open, over, PAGES, press, read, running, sees, visit } from './everything.mjs';
 import { aegis, site } from './site.mjs';
 
 // These forms hold a secret, save themselves, or only choose what another page shows.
@@ -58,6 +58,18 @@ assert.deepEqual((await read(`/proposals/${open}/votes`)).votes.map(({ vote }) =
 await page.getByText('Change your vote').click();
 assert(await page.getByLabel('Against', { exact: true }).isChecked());
 assert.equal(await page.getByLabel('Your reason').inputValue(), 'Too late');
+
+// A short vote needs two of the four members as supporters, even if the quorum of two is reached.
+await page.goto(`${site}/propose`);
+await page.getByLabel('Title').fill('Quick');
+await page.locator('#period').selectOption('3600');
+await page.getByRole('button', { name: 'Check' }).click();
+await sees(page, 'Voting is short, so it also needs 2 supporters');
+await examine(page, 'check-short');
+await press(page, 'Open voting');
+await page.waitForURL(/\/prop_/);
+await Promise.all([[cem, 'for'], [dora, 'abstain']].map(([voter, answer]) => voter.run('vote', page.url().split('/').pop(), answer)));
+await sees(page, 'it can still fail with fewer supporters than 2');
 
 // A draft that changes after the check is checked again.
 await page.goto(`${site}${draft}/editors`);

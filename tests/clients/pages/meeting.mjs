@@ -25,11 +25,6 @@ const field = (page, label) => page.getByLabel(label, { exact: true });
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const follow = (page, name) => page.getByRole('link', { name, exact: true }).first().click();
 const sees = (page, text) => page.getByText(text).first().waitFor({ timeout: 60_000 });
-// The page of a meeting reloads itself when the meeting goes on, which can interrupt a visit.
-const visit = (page, url) => page.goto(url).catch((error) => {
-  if (!/interrupted by another navigation|ERR_ABORTED/.test(error.message)) throw error;
-  return visit(page, url);
-});
 async function pick(page, legend, n) {
   const picker = page.getByRole('group', { name: legend, exact: true });
   await picker.getByLabel('Search by name').fill(member(n).name);
@@ -41,7 +36,7 @@ async function submitted(page, button) {
   return new URL(page.url()).pathname.slice(1);
 }
 
-await visit(chair, `${site}/meetings`);
+await chair.goto(`${site}/meetings`);
 await follow(chair, 'Propose rules');
 for (const [label, value] of [
   ['Days of notice', '0'], ['Quorum, as a share of the members', '30 %'], ['Proxies that one member can hold', '2'],
@@ -52,7 +47,7 @@ await press(chair, 'Check it');
 const rules = await submitted(chair, 'Open voting');
 await voteAll(range(1, 40), rules, 'for');
 for (const page of [secretary, holder, giver, chair]) {
-  await visit(page, `${site}/${rules}`);
+  await page.goto(`${site}/${rules}`);
   await field(page, 'For').check();
   await press(page, 'Vote');
   await sees(page, page === chair ? 'This result is proven' : 'You voted for it.');
@@ -60,14 +55,14 @@ for (const page of [secretary, holder, giver, chair]) {
 
 const MAILBOX = 'member@example.org';
 await aegis('registrar', 'mail', space, '--mails-a-day', '50');
-await visit(giver, `${site}/mail`);
+await giver.goto(`${site}/mail`);
 await giver.getByLabel('Mail address').fill(MAILBOX);
 await press(giver, 'Send a confirmation');
-await visit(giver, (await mailTo(MAILBOX, /Confirm your mail address/)).links[0]);
+await giver.goto((await mailTo(MAILBOX, /Confirm your mail address/)).links[0]);
 await press(giver, 'Confirm');
 await sees(giver, 'You get mail at');
 
-await visit(chair, `${site}/meetings`);
+await chair.goto(`${site}/meetings`);
 await follow(chair, 'Plan a meeting');
 await field(chair, 'Title').fill('Annual <meeting>');
 await field(chair, 'Place').fill('The hall');
@@ -90,7 +85,7 @@ async function add(title, fill) {
   await fill();
   await press(chair, 'Check it');
   const id = await submitted(chair, 'Put it to the meeting');
-  await visit(chair, address);
+  await chair.goto(address);
   return id;
 }
 const WORDING = 'The yearly fee is **60** euros for each garden. It is due on the first of March, and covers water and insurance.';
@@ -113,14 +108,14 @@ await sees(chair, 'The report of the board');
 const notice = await mailTo(MAILBOX, /Meeting: Annual <meeting>/);
 assert.match(notice.text, /2\. The report of the board\n {4}3\. Vote: Raise the fee to 60\n[^]*5\. Any other business[^]*secret/);
 assert.equal(notice.links[0], address);
-await visit(giver, site);
+await giver.goto(site);
 await follow(giver, 'Annual <meeting>');
 await follow(giver, 'Give a proxy');
 await pick(giver, 'Who votes for you?', 3);
 await examine(giver, 'meeting-proxy');
 await press(giver, 'Give the proxy');
 await sees(giver, 'has not accepted your proxy yet');
-await visit(holder, address);
+await holder.goto(address);
 await press(holder, 'Accept the proxy');
 await sees(holder, 'You also vote for');
 for (const n of [14, 15]) {
@@ -128,18 +123,18 @@ for (const n of [14, 15]) {
   await act(4, 'accept-proxy', member(n).id);
 }
 
-await visit(secretary, address);
+await secretary.goto(address);
 for (const page of [chair, secretary, holder]) {
   await press(page, 'I am here');
   await sees(page, 'You are marked as present.');
 }
-await visit(holder, `${site}/${motion}`);
+await holder.goto(`${site}/${motion}`);
 await follow(holder, 'Propose an amendment');
 await field(holder, 'Title').fill('Raise the fee to 50');
 await holder.locator('[name=text]').fill(WORDING.replace('60', '50'));
 await press(holder, 'Check it');
 const amendment = await submitted(holder, 'Put it to the meeting');
-await visit(holder, address);
+await holder.goto(address);
 
 const open = (title) => chair.getByRole('listitem').filter({ hasText: title }).getByRole('button', { name: 'Open the vote' }).click();
 await sees(chair, 'Its amendment comes first.');
@@ -148,7 +143,7 @@ await sees(chair, 'Too few members are present');
 const OTHERS = range(4, 12);
 await Promise.all(OTHERS.map((n) => act(n, 'attend')));
 const projector = giver;
-await visit(projector, `${address}/projector`);
+await projector.goto(`${address}/projector`);
 await sees(projector, '12 members are present.');
 
 async function voteOn(page, answer) {
@@ -185,13 +180,13 @@ await examine(chair, 'meeting-copy');
 await press(chair, 'Put it to the meeting');
 await chair.waitForURL(address);
 await open('Raise the fee to 50');
-await visit(secretary, address);
+await secretary.goto(address);
 await secretary.getByRole('link', { name: 'Vote', exact: true }).waitFor();
 await fits(secretary, 'meeting-phone', PHONE, '#call a');
 await follow(secretary, 'Vote');
 await field(secretary, 'For').waitFor();
 await fits(secretary, 'meeting-motion-ballot', PHONE, '[data-ballot] [type=submit]');
-await visit(secretary, address);
+await secretary.goto(address);
 await Promise.all([chair, secretary, holder].map((page) => voteOn(page, 'For')));
 await voteAll(OTHERS, (await lastVote()).proposal_id, 'for');
 await result('Approved');
@@ -222,7 +217,7 @@ async function fromFile(options, links) {
   return (await member(5).run('propose', '--quiet', '--file', 'election.json')).trim();
 }
 await fromFile(['oak', 'elm'], { narrows: await fromFile(['oak', 'elm', 'fir']) });
-await Promise.all([chair, secretary].map((page) => visit(page, address)));
+await Promise.all([chair, secretary].map((page) => page.goto(address)));
 
 await chair.getByText('End the meeting', { exact: true }).click();
 await press(chair, 'End it now');

@@ -156,7 +156,7 @@ fn an_owner_ends_a_meeting_only_if_nobody_can_chair_it() {
     let ending = acts::EndMeeting { meeting: room.id };
     let grant = |room: &mut Room, n: u32, role| {
         let granting = acts::GrantRole { agent: format!("a{n}").parse().unwrap(), role };
-        room.world.admin(Command::Act(granting.into())).unwrap();
+        room.world.administer(Ordered::Act(granting.into())).unwrap();
     };
     grant(&mut room, 4, Role::Owner);
     grant(&mut room, CHAIR, Role::Reader);

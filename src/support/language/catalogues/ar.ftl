@@ -195,6 +195,7 @@ approval-reports = تقرير من { $reporter }: { $report }
 approval-what-says = إفادة { $requester }
 approval-approve = اعتماد
 approval-refuse = رفض
+approval-see-proof = عرض الإثبات
 approval-refusal-final-you = الرفض نهائي. لا يمكنك اعتماد هذا الطلب بعده، وقد يُنهي الرفضُ الطلب.
 approval-yes-refuse = نعم، أرفض
 approval-whoever-runs-server = يستطيع من يشغّل خادم هذه الصفحة تغيير ما ستوقّع عليه. في بيئة التشغيل الفعلية استخدم { $command } أو { $other_command }.

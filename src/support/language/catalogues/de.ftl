@@ -190,6 +190,7 @@ approval-reports = { $reporter } berichtet: { $report }
 approval-what-says = Was { $requester } dazu sagt
 approval-approve = Zustimmen
 approval-refuse = Ablehnen
+approval-see-proof = Nachweis ansehen
 approval-refusal-final-you = Eine Ablehnung ist endgültig. Sie können dieser Anfrage danach nicht mehr zustimmen, und die Anfrage kann damit beendet sein.
 approval-yes-refuse = Ja, ablehnen
 approval-whoever-runs-server = Wer den Server dieser Seite betreibt, kann verändern, was Sie unterschreiben. Nutzen Sie für den Produktivbetrieb { $command } oder { $other_command }.

@@ -190,6 +190,7 @@ approval-reports = { $reporter } reports: { $report }
 approval-what-says = What { $requester } says
 approval-approve = Approve
 approval-refuse = Refuse
+approval-see-proof = See the proof
 approval-refusal-final-you = A refusal is final. You cannot approve this request afterwards, and it may end the request.
 approval-yes-refuse = Yes, refuse
 approval-whoever-runs-server = Whoever runs the server of this page can change what you sign. For production, use { $command } or { $other_command }.

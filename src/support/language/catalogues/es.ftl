@@ -187,6 +187,7 @@ approval-reports = { $reporter } informa: { $report }
 approval-what-says = Lo que dice { $requester }
 approval-approve = Aprobar
 approval-refuse = Rechazar
+approval-see-proof = Ver la prueba
 approval-refusal-final-you = El rechazo es definitivo. Después no podrá aprobar esta solicitud, y su rechazo puede ponerle fin.
 approval-yes-refuse = Sí, rechazar
 approval-whoever-runs-server = Quien administra el servidor de esta página puede cambiar lo que usted firma. En producción, use { $command } o { $other_command }.

@@ -190,6 +190,7 @@ approval-reports = { $reporter } rapporte : { $report }
 approval-what-says = Ce que dit { $requester }
 approval-approve = Approuver
 approval-refuse = Refuser
+approval-see-proof = Voir la preuve
 approval-refusal-final-you = Un refus est définitif. Vous ne pourrez plus approuver cette demande, et votre refus peut y mettre fin.
 approval-yes-refuse = Oui, refuser
 approval-whoever-runs-server = La personne qui gère le serveur de cette page peut modifier ce que vous signez. En production, utilisez { $command } ou { $other_command }.
