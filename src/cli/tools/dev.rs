@@ -129,7 +129,7 @@ fn introduce(
         let agents: Vec<_> = guests.iter().map(|guest| json!({"id": guest.id, "key": guest.key_file})).collect();
         return context.console.json(&json!({
             "endpoint": endpoint,
-            "docs": format!("{endpoint}/docs"),
+            "docs": format!("{endpoint}{}", aegis_answers::node::DOCS.template()),
             "events": events,
             "link": link,
             "dir": folder.dir(),

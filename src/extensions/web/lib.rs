@@ -8,6 +8,7 @@
 mod act_form;
 mod api;
 mod chart;
+mod following;
 mod invisible;
 mod look;
 mod moment;
@@ -26,9 +27,10 @@ mod spreadsheet;
 mod words;
 
 pub use api::{Api, ApiError, RecountVerdict};
+pub use following::NewsSubject;
 pub use look::LogoFile;
 pub use page::HtmlPage;
-pub use pages::{FormRefusal, NewsSubject, SignedForm, refused, respond};
+pub use pages::{FormRefusal, SignedForm, refused, respond};
 pub use pages::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use request::BrowserRequest;
 use words::t;

@@ -10,8 +10,8 @@ use aegis_language::{Language, Text, t};
 use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId};
 
 use crate::api::{Api, ApiError, read_if_visible};
+use crate::following::{Following, NewsSubject};
 use crate::look::PageLook;
-use crate::pages::Following;
 use crate::people::SignedInMember;
 use crate::possibly_old::PossiblyOld;
 use crate::replacement::Replacement;
@@ -95,6 +95,10 @@ impl Shell {
         // Members find the cluster in the footer.
         .filter(|(.., place)| *place != MenuPlace::Cluster || self.member.is_none())
         .map(|(address, name, place)| (address, name, place == self.place))
+    }
+
+    pub(crate) fn follow(&mut self, subject: NewsSubject, stage: String) {
+        (self.following.subject, self.following.stage) = (subject, stage);
     }
 
     /// The address of a page with the query of this one.

@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use crate::memory::Ledger;
-use crate::tables::{ArchiveError, EventRecord, Record as _, ScanOrder, Transaction};
+use crate::tables::{ArchiveError, CoreRecord, EventRecord, Record as _, ScanOrder, Transaction};
 use crate::types::{Event, EventKind, EventPosition};
 
 /// The number of events that are kept at level 1.
@@ -11,7 +11,8 @@ pub const EVENTS_KEPT: u64 = 100_000;
 
 impl Ledger {
     pub(crate) fn announce_restore(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
-        self.core.record_restore(tx.time, crate::query::core(tx.before)?.time);
+        let restored = CoreRecord::read(tx.before, ())?.unwrap_or_default();
+        self.core.record_restore(tx.time, restored.time);
         let mut last = Ok(None);
         tx.before.scan(EventRecord::TABLE, &[], None, ScanOrder::Descending, &mut |_, value| {
             last = EventRecord::decode(value).map(|record| record.into_events().pop());

@@ -62,7 +62,8 @@ assert.equal(await page.getByLabel('Your reason').inputValue(), 'Too late');
 // A short vote needs two of the four members as supporters, even if the quorum of two is reached.
 await page.goto(`${site}/propose`);
 await page.getByLabel('Title').fill('Quick');
-await page.locator('#period').selectOption('3600');
+await page.locator('#period').selectOption('until');
+await page.locator('#closes').fill(await page.evaluate(() => new Date(Date.now() + 3_600_000).toLocaleString('sv').slice(0, 16).replace(' ', 'T')));
 await page.getByRole('button', { name: 'Check' }).click();
 await sees(page, 'Voting is short, so it also needs 2 supporters');
 await examine(page, 'check-short');

@@ -157,7 +157,10 @@ async fn the_link_in_the_json_of_aegis_dev_lets_a_person_join() {
     let about: Value = serde_json::from_str(&told).unwrap();
     assert!(!administer_ok(&about, &["agent", "list"]).contains("demo-voter"));
     let key = trial.dir.path().join("voter.pem");
-    aegis_ok(&["join", about["link"].as_str().unwrap(), "--key", key.to_str().unwrap()]);
+    // The link opens the page, which passes the invitation on to the registrar that it names.
+    let link = reqwest::Url::parse(about["link"].as_str().unwrap()).unwrap();
+    let invitation = format!("{}/join#{}", link.query_pairs().next().unwrap().1, link.fragment().unwrap());
+    aegis_ok(&["join", &invitation, "--key", key.to_str().unwrap()]);
     assert!(administer_ok(&about, &["agent", "list"]).contains("demo-voter"));
 }
 

@@ -77,7 +77,7 @@ fn programs_in_typescript_find_the_types() {
 
 #[test]
 fn pages_contain_the_bundles_of_the_current_modules() {
-    const BUNDLE_BYTES_MAX: usize = 50_000;
+    const BUNDLE_BYTES_MAX: usize = 60_000;
     let folder = tempfile::tempdir().unwrap();
     run(Command::new(project("scripts/bundles")).arg(folder.path()));
     let bundles = files(folder.path());

@@ -12,14 +12,14 @@ use aegis_answers::spaces::Space;
 use aegis_client::Client;
 use aegis_crypto::claims::AgentType;
 use aegis_language::{Text, t};
-use aegis_ledger::{AgentId, InvitationPurpose, KEYS_MAX, Role, Standing};
+use aegis_ledger::{AgentId, InvitationPurpose, KEYS_MAX, Role};
 use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 
 use crate::invitation::Invitation;
-use crate::invitations::roster::state_now;
+use crate::invitations::roster::{may_invite, state_now};
 use crate::inviter::Inviter;
 use crate::keys::replacement::REPLACEMENT_FOR;
 use crate::refusal::{JoinRefusal, refusal};
@@ -52,11 +52,6 @@ fn conflict(detail: Text) -> JoinRefusal {
 fn unknown() -> JoinRefusal {
     let detail = t!("registrar-nobody-id-invited");
     refusal(StatusCode::NOT_FOUND, "unknown_agent", detail)
-}
-
-pub(crate) fn may_invite(agent: &Agent) -> bool {
-    agent.status.known().is_some_and(Standing::may_vote)
-        && (agent.has_role(Role::Owner) || agent.has_role(Role::Manager))
 }
 
 impl SpaceManager {

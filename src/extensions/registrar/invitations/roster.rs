@@ -8,11 +8,10 @@ use aegis_answers::agents::Agent;
 use aegis_answers::invitations::{InvitationEntry, InvitationState};
 use aegis_crypto::Digest;
 use aegis_crypto::claims::AgentType;
-use aegis_ledger::{AgentId, InvitationPurpose, Role, SpaceId};
+use aegis_ledger::{AgentId, InvitationPurpose, Role, SpaceId, Standing};
 
 use crate::folder::invitees::{DraftInvitation, Invitee};
 use crate::invitation::Invitation;
-use crate::invitations::owners::may_invite;
 use crate::inviter::{InviteError, Inviter, in_background};
 use crate::lists::{KnownPerson, KnownState, ListPlan, PlannedRow, RowStep};
 
@@ -60,6 +59,11 @@ impl Roster {
         let latest = self.latest.values();
         latest.filter(|latest| latest.purpose == InvitationPurpose::Join && self.works(latest)).count()
     }
+}
+
+pub(crate) fn may_invite(agent: &Agent) -> bool {
+    agent.status.known().is_some_and(Standing::may_vote)
+        && (agent.has_role(Role::Owner) || agent.has_role(Role::Manager))
 }
 
 /// The ledger refuses an open invitation whose inviter is no owner or manager any more, so it counts as expired.

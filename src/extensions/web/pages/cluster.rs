@@ -15,15 +15,14 @@ use jiff::Timestamp;
 use self::activity::ActivityChart;
 use self::nodes::NodeRow;
 use self::seats::SeatRow;
-use super::live::NewsSubject;
 use super::way::Certainty;
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
+use crate::following::NewsSubject;
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
-pub(super) const CLUSTER_PAGE: &str = "cluster";
 const DECISIONS_SHOWN: usize = 5;
 
 #[derive(Template)]

@@ -11,14 +11,14 @@ use aegis_answers::node::{self, ClusterStatus, LastRestore};
 use aegis_answers::proposals;
 use aegis_crypto::Digest;
 use aegis_language::Language;
-use aegis_ledger::ProposalNo;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::{SignedDuration, Timestamp};
 
 use super::progress::VotingProgress;
-use super::{CLUSTER_PAGE, cluster, meetings};
+use super::{cluster, meetings};
 use crate::api::{Api, ApiError, read, read_if_visible};
+use crate::following::{Following, NewsSubject};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::possibly_old::lacks_leader;
@@ -35,37 +35,7 @@ const PAUSE_FOR_EACH_PAGE: Duration = Duration::from_millis(20);
 const RESTORE_ON_ALL_PAGES: SignedDuration = SignedDuration::from_hours(24);
 const RESTORE_ON_FIRST_PAGE: SignedDuration = SignedDuration::from_hours(30 * 24);
 
-/// The thing whose news a page waits for. Those about a vote, a meeting or the cluster bring parts of their pages.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum NewsSubject {
-    #[default]
-    Log,
-    Vote(ProposalNo),
-    Meeting(Digest),
-    Cluster,
-}
-
 impl NewsSubject {
-    /// Reads the subject of a request for news, and the version that the page has seen.
-    pub fn asked_for<'q>(path: &str, query: &'q str) -> Option<(Self, &'q str)> {
-        let subject = match path.strip_prefix("meetings/") {
-            Some(id) => Self::Meeting(id.parse().ok()?),
-            None if path.is_empty() => Self::Log,
-            None if path == CLUSTER_PAGE => Self::Cluster,
-            None => Self::Vote(path.parse().ok()?),
-        };
-        Some((subject, query.strip_prefix("seen=")?))
-    }
-
-    fn address(self) -> String {
-        match self {
-            Self::Log => "/".to_owned(),
-            Self::Vote(id) => format!("/{id}"),
-            Self::Meeting(id) => format!("/meetings/{id}"),
-            Self::Cluster => format!("/{CLUSTER_PAGE}"),
-        }
-    }
-
     /// Renders the news, and returns them with their version. `open_pages` is the number of pages that wait on this server.
     pub async fn news(
         self,
@@ -105,17 +75,6 @@ struct NoParts;
 struct News<'p> {
     live: Live,
     parts: &'p str,
-}
-
-/// Says how a page follows the cluster.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Following {
-    pub(crate) subject: NewsSubject,
-    /// Differs whenever the subject has changed so much that the whole page must follow at once.
-    pub(crate) stage: String,
-    pub(crate) shows_drafts: bool,
-    /// Whether the page cannot be requested again, because it answers a form or has an invitation. It gets only notices.
-    pub(crate) is_fixed: bool,
 }
 
 /// The state from which a page was made, and the notices about it.
@@ -159,9 +118,5 @@ impl Shell {
         let is_first = matches!(self.place, MenuPlace::ForYou | MenuPlace::Cluster);
         let restore_for = if is_first { RESTORE_ON_FIRST_PAGE } else { RESTORE_ON_ALL_PAGES };
         Live::new(self.status.as_deref(), &self.following, self.possibly_old.is_set(), restore_for)
-    }
-
-    pub(crate) fn follow(&mut self, subject: NewsSubject, stage: String) {
-        (self.following.subject, self.following.stage) = (subject, stage);
     }
 }

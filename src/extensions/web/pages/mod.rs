@@ -51,15 +51,13 @@ use aegis_ledger::{ProposalType, Step};
 use askama::Template;
 
 use crate::api::{Api, ApiError, read};
+use crate::following::CLUSTER_PAGE;
 use crate::page::HtmlPage;
 use crate::people::SignedInMember;
 use crate::replacement::Replacement;
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
-use cluster::CLUSTER_PAGE;
-pub(crate) use live::Following;
-pub use live::NewsSubject;
 pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use signed_form::{FormRefusal, SignedForm};
 

@@ -18,13 +18,13 @@ use super::advice::AdviceView;
 use super::answer::{last_vote, own_answer};
 use super::ballot::{BallotKind, BallotView, EarlierAnswer};
 use super::follow_up::FollowUp;
-use super::live::NewsSubject;
 use super::markdown::Description;
 use super::progress::VotingProgress;
 use super::proposing::amounts_of;
 use super::signed::{SignedMembers, SignedTexts, parse};
 use super::voters::Represented;
 use crate::api::{Api, ApiError, read};
+use crate::following::NewsSubject;
 use crate::moment::Moment;
 
 use crate::page::HtmlPage;

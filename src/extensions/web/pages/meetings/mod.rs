@@ -17,8 +17,8 @@ use aegis_answers::meetings::{self, AttendeeAnswer, MeetingAnswer, MeetingStatus
 use aegis_ledger::Role;
 
 use crate::api::{Api, ApiError, read};
+use crate::following::NewsSubject;
 use crate::page::HtmlPage;
-use crate::pages::NewsSubject;
 use crate::request::BrowserRequest;
 use crate::shell::Shell;
 pub(super) use list::MeetingRow;
