@@ -81,10 +81,16 @@ pub(crate) fn precedent(
         PrecedentReport { result: result.into(), text: report.report }
     });
     let expected = proposal.document.at(&["metadata", "review", "expect"]);
+    let approval = if proposal.is_approval() && proposal.status() != Status::Voting {
+        query::approval(archive, no)?
+    } else {
+        None
+    };
     Ok(Precedent {
         proposal_id: Text(no),
         title: proposal.record.title.clone(),
         status: proposal.status().into(),
+        ending: approval.and_then(|approval| approval.ending()).map(Into::into),
         appeal: appeal.map(Into::into),
         rolled_back_by: rollbacks.0.get(&no).copied().map(Text),
         expected: expected.as_text().map(str::to_owned),

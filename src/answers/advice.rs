@@ -135,6 +135,10 @@ pub struct Precedent {
     /// The precedent's status. It is `voting` while the result is hidden.
     #[schema(value_type = String)]
     pub status: Extensible<Status>,
+    /// The `ending` of an approval that was not given. Absent in all other precedents.
+    #[schema(value_type = Option<String>)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ending: Option<Extensible<aegis_ledger::query::ApprovalEnding>>,
     /// `pending`, `upheld` (the decision stands) or `revote`. Null if nobody has appealed.
     #[schema(value_type = Option<String>)]
     pub appeal: Option<Extensible<AppealState>>,

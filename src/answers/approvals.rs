@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_crypto::Digest;
-use aegis_ledger::query::{ApprovalStatus, ApprovalView};
+use aegis_ledger::query::{ApprovalEnding, ApprovalStatus, ApprovalView};
 use aegis_ledger::{AgentId, Lapse, LedgerTime, Name, NamedRule, ProposalNo, SpaceId};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -28,7 +28,11 @@ pub const USE_ONCE: ApiPath<ProposalStepped> = ApiPath::new("/approvals/{id}/use
 pub enum ApprovalSelection {
     Pending,
     Approved,
+    /// Approvals that were not given, whatever their ending is.
     Refused,
+    Expired,
+    Withdrawn,
+    Void,
     Used,
     /// Pending approvals, and approved ones that were not used yet.
     Open,
@@ -56,6 +60,19 @@ pub struct ApprovalDetails {
     /// few agents answer in time, if the request is withdrawn, or if its result is in doubt.
     #[schema(value_type = String, example = "pending")]
     pub status: Extensible<ApprovalStatus>,
+    /// Why the status is `refused`: `refused` (by the approvers), `expired` (too few answered in time), `withdrawn`, or
+    /// `void` (enough approved, but the approval is not valid). Null with every other status.
+    #[schema(required = true, value_type = Option<String>)]
+    pub ending: Option<Extensible<ApprovalEnding>>,
+    /// When the approval was requested.
+    #[schema(required = true, value_type = String, format = DateTime)]
+    pub requested_at: Option<Time>,
+    /// When the approvers' time ended, or their answers decided the request. Null before that.
+    #[schema(required = true, value_type = Option<String>, format = DateTime)]
+    pub decided_at: Option<Time>,
+    /// When the approval was used, or null.
+    #[schema(required = true, value_type = Option<String>, format = DateTime)]
+    pub used_at: Option<Time>,
     /// The title, as the requester wrote it.
     pub title: String,
     /// The description, as the requester wrote it.
@@ -129,6 +146,16 @@ impl ApprovalDetails {
         self.approved_by.len().saturating_sub(self.lapsed.len())
     }
 
+    /// The ending of an approval whose status is `refused`. An ending that this version does not know counts as `Void`.
+    pub fn why_not_given(&self) -> ApprovalEnding {
+        self.ending.as_ref().and_then(Extensible::known).unwrap_or(ApprovalEnding::Void)
+    }
+
+    /// The ending if there is one, and otherwise the status.
+    pub fn result(&self) -> String {
+        self.ending.as_ref().map_or_else(|| self.status.to_string(), ToString::to_string)
+    }
+
     /// Parses the action, with its numbers [as they were written](exact_json).
     pub fn action_fields(&self) -> serde_json::Result<Map<String, Value>> {
         serde_json::from_value(exact_json(self.action.get())?)
@@ -163,13 +190,17 @@ impl From<RuleVersion> for NamedRule {
 
 impl From<ApprovalView> for ApprovalDetails {
     fn from(view: ApprovalView) -> Self {
-        let (status, withdrawn) = (view.status().into(), view.is_withdrawn());
+        let (status, ending, withdrawn) = (view.status().into(), view.ending().map(Into::into), view.is_withdrawn());
         let lapsed = view.lapsed.into_iter().map(|(agent, lapse)| (agent, lapse.into()));
         let frozen = view.record.frozen;
         let until = frozen.map_or(LedgerTime(0), |frozen| frozen.deadline);
         Self {
             approval_id: Text(view.record.no),
             status,
+            ending,
+            requested_at: Some(Time(view.record.created_at)),
+            decided_at: view.record.closed.map(|closed| Time(closed.at)),
+            used_at: view.record.executed_at.map(Time),
             title: view.record.title,
             description: view.description,
             requester: view.approval.requester,

@@ -1,5 +1,6 @@
 //! Proposals, and what voters read before they sign a ballot.
 
+mod defaults;
 mod draft;
 mod review;
 pub(crate) mod secret;
@@ -20,6 +21,7 @@ use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
+pub use self::defaults::{DocumentMembers, InvalidShortForm, complete_document};
 pub use self::draft::{DraftSettings, ProposalDraft};
 pub use self::review::PlannedReview;
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};

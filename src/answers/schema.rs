@@ -107,7 +107,7 @@ choices! {
     Consistency: ["linearizable", "stale"];
     StatusFilter: std::iter::once("active").chain(Status::ALL.map(Status::as_str));
     OutcomeFilter: aegis_ledger::Outcome::ALL.map(aegis_ledger::Outcome::as_str);
-    ApprovalFilter: ["pending", "approved", "refused", "used", "open", "all"];
+    ApprovalFilter: ["pending", "approved", "refused", "expired", "withdrawn", "void", "used", "open", "all"];
     TypeFilter: LedgerProposalType::ALL.map(LedgerProposalType::as_str);
     RoleFilter: aegis_ledger::Role::ALL.map(aegis_ledger::Role::as_str);
     AgentTypeFilter: ["llm", "human", "oracle", "system"];

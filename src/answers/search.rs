@@ -51,6 +51,10 @@ pub struct SearchResults {
     pub hits: Vec<SearchHit>,
     /// The first agents whose name or id matches. Only the first page has them.
     pub agents: Vec<FoundAgent>,
+    /// Whether more agents may match than `agents` has.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub agents_truncated: bool,
     /// The `cursor` of the next page, or null if everything was searched. A page can be empty although there are more
     /// results, because each request searches a limited amount of text.
     pub next_cursor: Option<String>,

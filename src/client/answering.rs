@@ -100,8 +100,7 @@ fn as_signed(mut approval: ApprovalDetails, id: &str, document: &NodeAnswer) -> 
     if is_same && text.is_shown_by(&approval) { Ok(approval) } else { Err(ClientError::OtherApproval) }
 }
 
-/// Finds out why an approval was not given.
+/// Reads why an approval that was pending was not given.
 pub async fn read_ending(client: &Client, approval: &ApprovalDetails) -> Result<ApprovalEnding, ClientError> {
-    let proposal = client.proposal(approval.approval_id).await?;
-    Ok(ApprovalEnding::of(approval, proposal.status.known()))
+    Ok(client.approval(approval.approval_id).await?.why_not_given())
 }

@@ -60,6 +60,15 @@ pub async fn new_id(client: &Client, given: Option<&AgentId>) -> Result<AgentId,
     id.parse().map_err(ClientError::IdInSpace)
 }
 
+/// Says why an id that a file names is nobody who could ever answer. Returns `None` if it is somebody.
+pub async fn why_absent(client: &Client, id: &AgentId) -> Result<Option<String>, ClientError> {
+    match client.agent(id).await {
+        Ok(agent) => Ok(agent.status.known().filter(|it| it.is_final()).map(|standing| format!("{id} is {standing}"))),
+        Err(ClientError::Refused(problem)) => Ok(Some(problem.detail)),
+        Err(error) => Err(error),
+    }
+}
+
 /// Completes the id of an agent like [`agent`], if the user typed one.
 pub async fn agent_if_any(client: &Client, id: Option<&AgentId>) -> Result<Option<AgentId>, ClientError> {
     match id {

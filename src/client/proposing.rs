@@ -5,12 +5,11 @@ mod drafts;
 mod options;
 mod tiers;
 
-use std::collections::BTreeMap;
-
+use aegis_answers::proposals::{DocumentMembers, complete_document};
 use aegis_crypto::canonicalize;
 use aegis_ledger::{AgentId, Document, ProposalNo};
 use serde_json::Value;
-use serde_json::value::{RawValue, to_raw_value};
+use serde_json::value::to_raw_value;
 use uuid::Uuid;
 
 use crate::error::{ClientError, ProposingError};
@@ -25,13 +24,9 @@ pub use tiers::TieredDocument;
 pub const DOCUMENT_BYTES_MAX: usize = 64 * 1024;
 
 /// Converts a document to canonical form, and adds the space of the author, or else of the client. Also adds a salt,
-/// and the [missing fields](Document::missing_fields).
+/// the [defaults](with_defaults), and the [missing fields](Document::missing_fields).
 pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) -> Result<String, ClientError> {
-    let document = canonical(text)?;
-    if document.len() > DOCUMENT_BYTES_MAX {
-        let (found, allowed) = (document.len(), DOCUMENT_BYTES_MAX);
-        return Err(ProposingError::TooLong { found, allowed }.into());
-    }
+    let document = with_defaults(text)?;
     let document = match home::of_author(client, author).await? {
         Some(space) => Document::with_space(&document, &space),
         None => document,
@@ -41,6 +36,19 @@ pub async fn document_of(client: &Client, author: Option<&AgentId>, text: &str) 
     let salt = salt_for(client, &document).await?;
     let salted = salt.and_then(|salt| with_salt(&document, &salt)).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
     canonical(&salted.unwrap_or(document))
+}
+
+/// Converts a document to canonical form, and completes it as nodes complete an unsigned one.
+pub fn with_defaults(text: &str) -> Result<String, ClientError> {
+    let document = within_limit(canonical(text)?)?;
+    let mut members: DocumentMembers = serde_json::from_str(&document).map_err(|_| ClientError::NotAnObject)?;
+    complete_document(&mut members).map_err(|fault| ClientError::Invalid(fault.into()))?;
+    Ok(within_limit(canonical(&serde_json::to_string(&members).expect("strings and JSON texts are JSON"))?)?)
+}
+
+fn within_limit(document: String) -> Result<String, ProposingError> {
+    let (found, allowed) = (document.len(), DOCUMENT_BYTES_MAX);
+    if found > allowed { Err(ProposingError::TooLong { found, allowed }) } else { Ok(document) }
 }
 
 /// Returns a random salt. A chair's copy gets that of its original, if any, since the ledger compares their metadata.
@@ -57,10 +65,9 @@ async fn salt_for(client: &Client, document: &str) -> Result<Option<Value>, Clie
 /// Adds `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
 /// the digest, which stays. Returns `None` if the document has a salt or is malformed.
 fn with_salt(document: &str, salt: &Value) -> Option<String> {
-    type Members = BTreeMap<String, Box<RawValue>>;
-    let mut members: Members = serde_json::from_str(document).ok()?;
+    let mut members: DocumentMembers = serde_json::from_str(document).ok()?;
     let metadata = members.get("metadata").map_or("null", |value| value.get());
-    let metadata: Option<Members> = serde_json::from_str(metadata).ok()?;
+    let metadata: Option<DocumentMembers> = serde_json::from_str(metadata).ok()?;
     let mut metadata = metadata.unwrap_or_default();
     if metadata.contains_key("salt") {
         return None;
@@ -82,6 +89,16 @@ pub fn canonical(text: &str) -> Result<String, ClientError> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_short_document_gets_the_defaults_of_the_api() {
+        assert_eq!(
+            with_defaults(r#"{"title": "Lunch", "secret": true, "metadata": {"sum": 1.50}}"#).unwrap(),
+            r#"{"content":{},"description":"Lunch","metadata":{"aegis":{"results":"secret"},"sum":1.50},"title":"Lunch","type":"decision"}"#
+        );
+        let refusal = with_defaults(r#"{"title": "Lunch", "secret": "true"}"#).unwrap_err();
+        assert_eq!(refusal.to_string(), "`secret`: it must be true or false");
+    }
 
     #[test]
     fn a_salt_changes_nothing_else() {

@@ -96,6 +96,8 @@ impl serde::de::Error for ConfigFault {
 struct ConfigNode {
     value: ConfigValue,
     origin: Origin,
+    /// The keys that lead to the value, as a heading has them. It is empty for the value of a variable.
+    heading: String,
 }
 
 #[derive(Clone, Debug)]
@@ -112,6 +114,11 @@ enum ConfigValue {
     Variable(String),
 }
 
+/// Reads a TOML file that a person has written. An error names the line, the key and the cause.
+pub fn read_toml<T: DeserializeOwned>(text: &str) -> Result<T, ConfigFault> {
+    Layers::parse(text)?.read()
+}
+
 /// The settings of a file, with those of the environment in their place where both exist.
 #[derive(Clone, Debug)]
 pub(crate) struct Layers(ConfigNode);
@@ -124,8 +131,8 @@ impl Layers {
             ConfigFault { origin: line.map(Origin::Line), ..ConfigFault::new(reason) }
         })?;
         let locate = |span| Origin::Line(line_number(text, &span));
-        let root = read_table(table.into_inner(), &locate)?;
-        Ok(Self(ConfigNode { value: root, origin: Origin::Line(1) }))
+        let root = read_table(table.into_inner(), "", &locate)?;
+        Ok(Self(ConfigNode::new(root, &Origin::Line(1))))
     }
 
     /// Applies environment variables. Variables without the prefix `AEGIS__` are ignored. Fails if
@@ -165,6 +172,10 @@ impl Layers {
 }
 
 impl ConfigNode {
+    fn new(value: ConfigValue, origin: &Origin) -> Self {
+        Self { value, origin: origin.clone(), heading: String::new() }
+    }
+
     fn set<'p>(
         &mut self,
         path: &mut impl Iterator<Item = &'p str>,
@@ -172,7 +183,7 @@ impl ConfigNode {
         origin: &Origin,
     ) -> Result<(), ConfigFault> {
         let Some(part) = path.next() else {
-            *self = Self { value: ConfigValue::Variable(text), origin: origin.clone() };
+            *self = Self::new(ConfigValue::Variable(text), origin);
             return Ok(());
         };
         let ConfigValue::Table(table) = &mut self.value else {
@@ -183,9 +194,8 @@ impl ConfigNode {
                 ))
             });
         };
-        let child = table
-            .entry(part.to_owned())
-            .or_insert_with(|| Self { value: ConfigValue::Table(BTreeMap::new()), origin: origin.clone() });
+        let child =
+            table.entry(part.to_owned()).or_insert_with(|| Self::new(ConfigValue::Table(BTreeMap::new()), origin));
         child.set(path, text, origin).map_err(|fault| fault.within(part, origin))
     }
 }
@@ -193,11 +203,12 @@ impl ConfigNode {
 /// Converts a byte range of the text to its line.
 type Locate<'l> = dyn Fn(std::ops::Range<usize>) -> Origin + 'l;
 
-fn read_table(table: DeTable<'_>, locate: &Locate<'_>) -> Result<ConfigValue, ConfigFault> {
+fn read_table(table: DeTable<'_>, heading: &str, locate: &Locate<'_>) -> Result<ConfigValue, ConfigFault> {
     let entries = table.into_iter().map(|(name, value)| {
         let origin = locate(name.span());
         let name = name.into_inner().into_owned();
-        match read_value(value, locate) {
+        let heading = if heading.is_empty() { name.clone() } else { format!("{heading}.{name}") };
+        match read_value(value, &heading, locate) {
             // The line of a key is more useful than the line on which its value begins.
             Ok(node) => Ok((name, ConfigNode { origin, ..node })),
             Err(fault) => Err(fault.within(&name, &origin)),
@@ -206,7 +217,7 @@ fn read_table(table: DeTable<'_>, locate: &Locate<'_>) -> Result<ConfigValue, Co
     entries.collect::<Result<_, _>>().map(ConfigValue::Table)
 }
 
-fn read_value(value: Spanned<DeValue<'_>>, locate: &Locate<'_>) -> Result<ConfigNode, ConfigFault> {
+fn read_value(value: Spanned<DeValue<'_>>, heading: &str, locate: &Locate<'_>) -> Result<ConfigNode, ConfigFault> {
     let origin = locate(value.span());
     let value = match value.into_inner() {
         DeValue::String(text) => ConfigValue::String(text.into_owned()),
@@ -220,12 +231,14 @@ fn read_value(value: Spanned<DeValue<'_>>, locate: &Locate<'_>) -> Result<Config
             .map_err(|_| ConfigFault::new(format_args!("{number} is not a number")))?,
         DeValue::Boolean(boolean) => ConfigValue::Boolean(boolean),
         DeValue::Datetime(time) => ConfigValue::Time(time.to_string()),
-        DeValue::Array(list) => {
-            list.into_iter().map(|item| read_value(item, locate)).collect::<Result<_, _>>().map(ConfigValue::List)?
-        }
-        DeValue::Table(table) => read_table(table, locate)?,
+        DeValue::Array(list) => list
+            .into_iter()
+            .map(|item| read_value(item, heading, locate))
+            .collect::<Result<_, _>>()
+            .map(ConfigValue::List)?,
+        DeValue::Table(table) => read_table(table, heading, locate)?,
     };
-    Ok(ConfigNode { value, origin })
+    Ok(ConfigNode { value, origin, heading: heading.to_owned() })
 }
 
 /// Deserializes numbers and booleans, which are parsed from the text of environment variables.
@@ -237,6 +250,10 @@ macro_rules! deserialize_parsed {
                     Ok(value) => visitor.$visit(value),
                     Err(_) => Err(ConfigFault::new(format_args!("`{text}` is not {}", $expected))),
                 },
+                ConfigValue::String(text) => Err(ConfigFault::new(match text.parse::<$type>() {
+                    Ok(value) => format!("write `{value}` without quotation marks"),
+                    Err(_) => format!("expected {}, and not a text", $expected),
+                })),
                 _ => self.deserialize_any(visitor),
             }
         }
@@ -281,16 +298,37 @@ impl<'de> Deserializer<'de> for ConfigNode {
     }
 
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ConfigFault> {
-        let ConfigValue::Variable(text) = &self.value else {
-            return self.deserialize_any(visitor);
+        let text = match &self.value {
+            ConfigValue::Variable(text) => text,
+            ConfigValue::List(_) => return self.deserialize_any(visitor),
+            ConfigValue::Table(_) if !self.heading.is_empty() => {
+                return Err(ConfigFault::new(format_args!("write `[[{}]]`, since there can be several", self.heading)));
+            }
+            _ => return Err(ConfigFault::new("expected a list, like [\"a\"] or [\"a\", \"b\"]")),
         };
         let items: Vec<Self> = text
             .split(',')
             .map(str::trim)
             .filter(|item| !item.is_empty())
-            .map(|item| Self { value: ConfigValue::Variable(item.to_owned()), origin: self.origin.clone() })
+            .map(|item| Self::new(ConfigValue::Variable(item.to_owned()), &self.origin))
             .collect();
         visitor.visit_seq(ConfigItems { rest: items.into_iter().enumerate() })
+    }
+
+    fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ConfigFault> {
+        match self.value {
+            ConfigValue::List(_) => Err(ConfigFault::new(format_args!("write `[{}]`, and only once", self.heading))),
+            _ => self.deserialize_any(visitor),
+        }
+    }
+
+    fn deserialize_struct<V: Visitor<'de>>(
+        self,
+        _: &'static str,
+        _: &'static [&'static str],
+        visitor: V,
+    ) -> Result<V::Value, ConfigFault> {
+        self.deserialize_map(visitor)
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
@@ -310,7 +348,7 @@ impl<'de> Deserializer<'de> for ConfigNode {
 
     forward_to_deserialize_any! {
         i8 i16 i32 i64 i128 u128 f32 f64 char str string bytes byte_buf unit unit_struct
-        tuple tuple_struct map struct identifier ignored_any
+        tuple tuple_struct identifier ignored_any
     }
 }
 
@@ -446,6 +484,10 @@ mod tests {
             ),
             ("[one]\nflag = 'yes'", "line 2: `one.flag`: invalid type: string \"yes\", expected a boolean"),
             ("[one]\ntext = 2020-01-01", "line 2: `one.text`: invalid type: time 2020-01-01, expected a string"),
+            ("[items]", "line 1: `items`: write `[[items]]`, since there can be several"),
+            ("[[one]]", "line 1: `one`: write `[one]`, and only once"),
+            ("[one]\nnames = 'ann'", "line 2: `one.names`: expected a list, like [\"a\"] or [\"a\", \"b\"]"),
+            ("[one]\nflag = 'true'", "line 2: `one.flag`: write `true` without quotation marks"),
             ("[one]\n\nlisten = 'x'", "line 3: `one.listen`: invalid socket address syntax"),
             ("[one]\nnames = ['a',\n 3]", "line 3: `one.names[1]`: invalid type: integer `3`, expected a string"),
             ("[one]\nkind = 'xml'", "line 2: `one.kind`: unknown variant `xml`, expected `json` or `text`"),

@@ -23,15 +23,14 @@ use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
 use aegis_ledger::Level;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 use toml::{Table, Value};
 
 pub use inheritance::{Inheritance, LeftSetting, OPEN_READS, Settings, SettingsReport, certificate_digests};
 use layers::Layers;
 
-pub use layers::{ConfigFault, Origin};
-pub use syntax::explain_toml_error;
+pub use layers::{ConfigFault, Origin, read_toml};
 pub use web::{IpNetwork, PageOrigin, PublicUrl};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,8 +110,10 @@ pub struct MemberConfig {
 #[serde(deny_unknown_fields, default)]
 pub struct ApiConfig {
     /// The address for REST, metrics and health checks.
+    #[serde(deserialize_with = "socket_address")]
     pub listen: SocketAddr,
     /// The address for WebSocket events.
+    #[serde(deserialize_with = "socket_address")]
     pub events_listen: SocketAddr,
     /// The TLS certificate that clients see, followed by its intermediate certificates. Default: the certificate in
     /// `[peers]`.
@@ -191,10 +192,16 @@ impl Default for ApiConfig {
     }
 }
 
+fn socket_address<'de, D: Deserializer<'de>>(deserializer: D) -> Result<SocketAddr, D::Error> {
+    let advice = "use an IP address and a port, like \"127.0.0.1:8003\"; 0.0.0.0 stands for all addresses";
+    SocketAddr::deserialize(deserializer).map_err(|_| de::Error::custom(advice))
+}
+
 /// The section `[peers]`: how other nodes reach this one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct PeersConfig {
+    #[serde(deserialize_with = "socket_address")]
     pub listen: SocketAddr,
     /// The certificate of the cluster's own certificate authority.
     pub authority: PathBuf,

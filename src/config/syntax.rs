@@ -6,7 +6,7 @@
 use std::ops::Range;
 
 /// Returns the number of the line with an error, and what is wrong there. It quotes no value, since that may be a secret.
-pub fn explain_toml_error(text: &str, error: &toml::de::Error) -> (Option<usize>, String) {
+pub(crate) fn explain_toml_error(text: &str, error: &toml::de::Error) -> (Option<usize>, String) {
     let Some(span) = error.span() else {
         return (None, error.message().to_owned());
     };
@@ -17,12 +17,24 @@ pub fn explain_toml_error(text: &str, error: &toml::de::Error) -> (Option<usize>
         (None, "duplicate key", Some(key)) => {
             format!("duplicate key `{key}`; write each section and key only once")
         }
+        (None, _, _) if let Some(word) = misspelt_boolean(line) => format!("write `{word}`"),
         (None, _, _) if lacks_quotes(line) => {
             "the value is neither a number nor true or false; put quotation marks around each text".to_owned()
         }
         (None, message, _) => message.to_owned(),
     };
     (Some(number), reason)
+}
+
+/// Returns TOML's word for a truth value that the line spells as other languages do.
+fn misspelt_boolean(line: &str) -> Option<bool> {
+    let value = line.split_once('=')?.1.split('#').next()?.trim();
+    match value.to_lowercase().as_str() {
+        _ if value.parse::<bool>().is_ok() => None,
+        "true" | "yes" | "on" => Some(true),
+        "false" | "no" | "off" => Some(false),
+        _ => None,
+    }
 }
 
 /// Whether a line is invalid, and would be valid with its value in quotation marks.
@@ -125,6 +137,21 @@ mod tests {
         for value in ["127.0.0.1:8003", "localhost", "/var/lib/aegis", "[::1]:8003", "[10.0.0.1, 10.0.0.2]"] {
             let refusal = refusal(&format!("listen = {value}"));
             assert!(refusal.starts_with("line 2: ") && refusal.contains("put quotation marks"), "{refusal}");
+        }
+    }
+
+    #[test]
+    fn a_truth_value_of_another_language_is_named() {
+        for (value, word) in [("False", false), ("TRUE # why", true), ("yes", true), ("off", false)] {
+            assert_eq!(refusal(&format!("plain_http = {value}")), format!("line 2: write `{word}`"));
+        }
+    }
+
+    #[test]
+    fn a_host_name_in_place_of_an_ip_address_is_named() {
+        for line in ["listen = 'localhost:8003'", "events_listen = '0.0.0.0'", "listen = 8003"] {
+            let refusal = crate::read_toml::<crate::ApiConfig>(line).unwrap_err().to_string();
+            assert!(refusal.contains("listen`: use an IP address and a port, like \"127.0.0.1:8003\""), "{refusal}");
         }
     }
 

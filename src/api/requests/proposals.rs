@@ -8,7 +8,7 @@ use aegis_ledger::query::ProposalView;
 use aegis_ledger::{Category, Electorate, Method, ProposalType, Status};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
-use serde_json::value::{RawValue, to_raw_value};
+use serde_json::value::RawValue;
 use utoipa::openapi::{RefOr, Schema};
 use utoipa::{PartialSchema, ToSchema};
 
@@ -101,7 +101,7 @@ pub(crate) struct ProposalRequest<'a> {
     /// Whether the ballots are encrypted, so that only their sum is ever decrypted. This is an experiment whose proofs
     /// are not yet reviewed, and the parameter `experiments.secret_ballots` must allow it. It is the same as
     /// `{"aegis": {"results": "secret"}}` in `metadata`, which a signature over the document covers.
-    pub(crate) secret: Option<bool>,
+    secret: Option<bool>,
     /// The author's signature over the document's digest: a compact JWS of type `aegis-proposal+jws`.
     pub(crate) signature: Option<String>,
 }
@@ -131,16 +131,6 @@ fn default_content<'a>() -> &'a RawValue {
 }
 
 impl ProposalRequest<'_> {
-    /// Returns the fields that a document needs, with the values for an unsigned request that lacks them.
-    pub(crate) fn defaults(&self) -> [(&'static str, Box<RawValue>); 3] {
-        let string = |text: &str| to_raw_value(text).expect("a string is JSON");
-        [
-            ("description", string(&self.title)),
-            ("type", string(default_type().as_str())),
-            ("content", default_content().to_owned()),
-        ]
-    }
-
     /// Checks the deadline before the ledger does, to give a more helpful error.
     pub(crate) fn check_deadline(&self) -> Result<(), Problem> {
         let deadline = self.voting_deadline.as_deref();

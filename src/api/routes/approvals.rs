@@ -3,7 +3,7 @@
 use aegis_answers::approvals::{self, ApprovalDetails, ApprovalList, ApprovalSelection};
 use aegis_answers::proposals::{ProposalStepped, ProposalSubmitted};
 use aegis_answers::schema;
-use aegis_ledger::query::{self, ApprovalStatus, ApprovalView, ProposalFilter};
+use aegis_ledger::query::{self, ApprovalEnding, ApprovalStatus, ApprovalView, ProposalFilter};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, LogIndex, Ordered, ProposalNo, ProposalType, Refusal, Status, Step,
 };
@@ -51,7 +51,9 @@ pub(crate) async fn ask(call: &Call) -> HandlerResult {
     operation_id = "list_approvals",
     tag = "approvals",
     params(
-        ("status" = inline(Option<schema::ApprovalFilter>), Query, description = "Only approvals with this status; `pending` if absent. `open` selects pending approvals and approved ones that were not used yet."),
+        ("status" = inline(Option<schema::ApprovalFilter>), Query, description = "Only approvals with this status; `pending` if absent. `open` selects pending approvals and approved ones that were not used yet. `expired`, `withdrawn` and `void` select refused ones by their `ending`."),
+        ("since" = inline(Option<schema::TimeFilter>), Query, description = "Only approvals that were requested at this time or later"),
+        ("until" = inline(Option<schema::TimeFilter>), Query, description = "Only approvals that were requested before this time"),
         ("approver" = inline(Option<schema::AgentId>), Query, description = "Only approvals for which this agent was asked and which it has not refused. If the agent is removed, they may no longer get enough approvals."),
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
@@ -60,18 +62,18 @@ pub(crate) async fn ask(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
-    let expected = "pending, approved, refused, used, open or all";
+    let expected = "pending, approved, refused, expired, withdrawn, void, used, open or all";
     let selection = parameters.take_parsed("status", expected, |text| serde_json::from_value(text.into()).ok())?;
     let approver = parameters.take_parsed("approver", "an agent's id", |id| id.parse::<AgentId>().ok())?;
+    let filter = ProposalFilter {
+        kind: Some(ProposalType::Approval),
+        approver,
+        since: parameters.take_time("since")?,
+        until: parameters.take_time("until")?,
+        ..selected(selection.unwrap_or(ApprovalSelection::Pending))
+    };
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
-        let filter = ProposalFilter {
-            outcome: None,
-            statuses: statuses(selection.unwrap_or(ApprovalSelection::Pending)),
-            kind: Some(ProposalType::Approval),
-            author: None,
-            approver,
-        };
         let found = query::proposals(archive, &filter, page.after, page.limit)?;
         let approvals = found.items.into_iter().map(|view| {
             let no = view.record.no;
@@ -87,11 +89,14 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     call.answer(parameters.finish()?, read).await
 }
 
-/// The statuses of proposals that belong to a selection.
-fn statuses(selection: ApprovalSelection) -> Vec<Status> {
+fn selected(selection: ApprovalSelection) -> ProposalFilter {
     let of =
         |status| Status::ALL.into_iter().filter(move |proposal_status| ApprovalStatus::of(*proposal_status) == status);
-    match selection {
+    let ended = |ending| ProposalFilter { ending: Some(ending), ..selected(ApprovalSelection::Refused) };
+    let statuses = match selection {
+        ApprovalSelection::Expired => return ended(ApprovalEnding::TooLate),
+        ApprovalSelection::Withdrawn => return ended(ApprovalEnding::Withdrawn),
+        ApprovalSelection::Void => return ended(ApprovalEnding::Void),
         // Approvals whose voting has ended stay pending for a moment, until they are certified. They are not listed.
         ApprovalSelection::Pending => vec![Status::Voting],
         ApprovalSelection::Approved => of(ApprovalStatus::Approved).collect(),
@@ -99,7 +104,8 @@ fn statuses(selection: ApprovalSelection) -> Vec<Status> {
         ApprovalSelection::Used => of(ApprovalStatus::Used).collect(),
         ApprovalSelection::Open => of(ApprovalStatus::Pending).chain(of(ApprovalStatus::Approved)).collect(),
         ApprovalSelection::All => Vec::new(),
-    }
+    };
+    ProposalFilter { statuses, ..ProposalFilter::default() }
 }
 
 /// Read an approval

@@ -129,7 +129,7 @@ pub(super) fn filter_of(parameters: &mut Query<'_>) -> Result<ProposalFilter, Pr
     let types = ProposalType::ALL.map(ProposalType::as_str).join(", ");
     let kind = parameters.take_parsed("type", &format!("one of {types}"), ProposalType::from_word)?;
     let author = parameters.take_parsed("author", "an agent id or administrator", author_of)?;
-    Ok(ProposalFilter { statuses: statuses.unwrap_or_default(), kind, author, outcome, approver: None })
+    Ok(ProposalFilter { statuses: statuses.unwrap_or_default(), kind, author, outcome, ..ProposalFilter::default() })
 }
 
 pub(super) fn author_of(text: &str) -> Option<Principal> {

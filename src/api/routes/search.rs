@@ -6,7 +6,6 @@ use aegis_ledger::query::{self, ProposalFilter};
 use aegis_ledger::{Archive, ArchiveError, Category};
 
 use crate::problem::Problem;
-use crate::requests::time::parse_time;
 use crate::search::{FoundIn, Search, SearchPattern, SearchPosition, SearchedTexts, TextMatch};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -57,13 +56,13 @@ fn answer(
     search: &Search,
     page: &PageRequest<SearchPosition>,
 ) -> Result<SearchResults, Problem> {
-    let agents = match page.after {
+    let (agents, agents_truncated) = match page.after {
         None if search.kinds.agents => agents(archive, &search.pattern)?,
-        _ => Vec::new(),
+        _ => (Vec::new(), false),
     };
     let found = search.run(archive, page.after, page.limit)?;
     let list_page = ListPage::fill(found.hits, found.next, |hit| Ok((SearchPosition::of(&hit), hit_of(hit))))?;
-    Ok(SearchResults { hits: list_page.items, agents, next_cursor: list_page.next_cursor })
+    Ok(SearchResults { hits: list_page.items, agents, agents_truncated, next_cursor: list_page.next_cursor })
 }
 
 fn hit_of(found: TextMatch) -> SearchHit {
@@ -85,10 +84,10 @@ fn hit_of(found: TextMatch) -> SearchHit {
     }
 }
 
-/// Returns the first agents whose name or id matches.
-fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAgent>, ArchiveError> {
+/// Returns the first agents whose name or id matches, and whether there may be more.
+fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<(Vec<FoundAgent>, bool), ArchiveError> {
     let (mut found, mut after, mut searched) = (Vec::new(), None, 0);
-    while found.len() < AGENTS_MAX && searched < AGENTS_SEARCHED_MAX {
+    while found.len() <= AGENTS_MAX && searched < AGENTS_SEARCHED_MAX {
         let page = query::agents(archive, after.as_ref(), AGENTS_READ)?;
         searched += page.items.len();
         let matching = page
@@ -96,13 +95,14 @@ fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAge
             .into_iter()
             .filter(|agent| pattern.find(&agent.name).is_some() || pattern.find(agent.id.as_str()).is_some());
         found.extend(matching.map(|agent| FoundAgent { agent_id: agent.id, name: agent.name }));
-        match page.next {
-            Some(next) => after = Some(next),
-            None => break,
+        after = page.next;
+        if after.is_none() {
+            break;
         }
     }
+    let is_truncated = found.len() > AGENTS_MAX || after.is_some();
     found.truncate(AGENTS_MAX);
-    Ok(found)
+    Ok((found, is_truncated))
 }
 
 pub(super) fn pattern_of(words: &str) -> Result<SearchPattern, Problem> {
@@ -121,11 +121,7 @@ fn search_of(parameters: &mut Query<'_>) -> Result<Search, Problem> {
         all.find(|category| category.as_str() == text)
     })?;
     let voter = parameters.take_parsed("voter", "an agent id", |text| text.parse().ok())?;
-    let mut time = |name| {
-        let expected = "an RFC 3339 time like 2027-01-01T00:00:00Z";
-        parameters.take_parsed(name, expected, |text| parse_time(name, text).ok())
-    };
-    let (since, until) = (time("since")?, time("until")?);
+    let (since, until) = (parameters.take_time("since")?, parameters.take_time("until")?);
     let proposals: ProposalFilter = super::proposals::filter_of(parameters)?;
     let is_filtered = proposals != ProposalFilter::default()
         || category.is_some()

@@ -1,14 +1,10 @@
 //! Submits proposals, for several routes.
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
-
-use aegis_answers::proposals::{self, ProposalSubmitted};
+use aegis_answers::proposals::{self, DocumentMembers, ProposalSubmitted, complete_document};
 use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
 use aegis_explain::DocumentEffect;
 use aegis_ledger::{LogIndex, ProblemCode, Receipt};
-use serde_json::value::{RawValue, to_raw_value};
 
 use crate::problem::Problem;
 use crate::requests::metadata::Metadata;
@@ -67,54 +63,21 @@ pub(super) fn reply_of(index: LogIndex, receipt: Receipt, warning: Option<String
 
 /// The proposal's document: the request body without `signature` and with the defaults and the fields in `fixed`, in canonical form.
 fn document_of(request: &ProposalRequest<'_>, body: &[u8], fixed: &[(&'static str, &str)]) -> Result<String, Problem> {
-    let mut members: BTreeMap<Cow<'_, str>, &RawValue> = parse_json(body)?;
+    let mut members: DocumentMembers = parse_json(body)?;
     members.remove("signature");
-    let is_secret = members.remove("secret").is_some_and(|value| value.get() == "true");
-    let metadata = if is_secret { Some(secret_metadata(members.get("metadata").copied())?) } else { None };
-    if let Some(metadata) = &metadata {
-        members.insert("metadata".into(), metadata);
-    }
     for (name, json) in fixed {
         let value = serde_json::from_str(json).expect("fields that a route adds are JSON");
-        let found: &RawValue = members.entry((*name).into()).or_insert(value);
+        let found = members.entry((*name).into()).or_insert(value);
         if found.get() != *json {
             let reason = format!("on this route it must be {json}; leave it out, or use POST /proposals");
             return Err(Problem::invalid_field(name, reason));
         }
     }
-    let defaults = request.defaults();
-    for (name, value) in &defaults {
-        if request.signature.is_some() && !members.contains_key(*name) {
-            let detail = format!("missing field `{name}`; a signed proposal needs `description`, `type` and `content`");
-            return Err(Problem::new(ProblemCode::InvalidJson, detail));
-        }
-        members.entry((*name).into()).or_insert(value);
+    let added = complete_document(&mut members).map_err(|fault| Problem::invalid_field(fault.field, fault.reason))?;
+    if let (Some(name), Some(_)) = (added.first(), &request.signature) {
+        let detail = format!("missing field `{name}`; a signed proposal needs `description`, `type` and `content`");
+        return Err(Problem::new(ProblemCode::InvalidJson, detail));
     }
     let text = serde_json::to_string(&members).expect("strings and JSON texts are JSON");
     Ok(canonicalize(&text, JSON_DEPTH_MAX)?)
-}
-
-/// Adds the setting for a secret vote to the metadata of a document.
-fn secret_metadata(metadata: Option<&RawValue>) -> Result<Box<RawValue>, Problem> {
-    const SECRET: &str = r#""secret""#;
-    let mut metadata = object("metadata", metadata)?;
-    let mut settings = object("metadata.aegis", metadata.get("aegis").copied())?;
-    let secret = serde_json::from_str(SECRET).expect("a string is JSON");
-    let found: &RawValue = settings.entry("results".into()).or_insert(secret);
-    if found.get() != SECRET {
-        let reason = "with `secret`, leave out this setting, which says something else";
-        return Err(Problem::invalid_field("metadata.aegis.results", reason));
-    }
-    let settings = to_raw_value(&settings).expect("strings and JSON texts are JSON");
-    metadata.insert("aegis".into(), &settings);
-    Ok(to_raw_value(&metadata).expect("strings and JSON texts are JSON"))
-}
-
-/// Reads the members of an object, or none if it is absent.
-fn object<'a>(field: &str, value: Option<&'a RawValue>) -> Result<BTreeMap<Cow<'a, str>, &'a RawValue>, Problem> {
-    let Some(value) = value.filter(|value| value.get() != "null") else {
-        return Ok(BTreeMap::new());
-    };
-    let members = serde_json::from_str(value.get());
-    members.map_err(|_| Problem::invalid_field(field, "it must be an object"))
 }

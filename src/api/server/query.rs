@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use aegis_answers::PAGE_ITEMS_MAX;
 use aegis_crypto::Digest;
-use aegis_ledger::{AgentId, ErasureNo, Name, Ordinal, ProposalNo, SpaceId, TokenNo, VoteId};
+use aegis_ledger::{AgentId, ErasureNo, LedgerTime, Name, Ordinal, ProposalNo, SpaceId, TokenNo, VoteId};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use utoipa::openapi::RefOr;
@@ -12,6 +12,7 @@ use utoipa::openapi::path::{Operation, Parameter};
 
 use crate::backend::{Consistency, NodeNumber};
 use crate::problem::Problem;
+use crate::requests::time::parse_time;
 use crate::search::SearchPosition;
 
 /// The default number of items in a page.
@@ -85,6 +86,10 @@ impl<'a> Query<'a> {
                 })
             })
             .transpose()
+    }
+
+    pub(crate) fn take_time(&mut self, name: &str) -> Result<Option<LedgerTime>, Problem> {
+        self.take_parsed(name, "an RFC 3339 time like 2027-01-01T00:00:00Z", |text| parse_time(name, text).ok())
     }
 
     pub(crate) fn member(&mut self) -> Result<Option<NodeNumber>, Problem> {

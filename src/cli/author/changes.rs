@@ -1,22 +1,22 @@
 //! Checks that a proposal which is meant to change the cluster will do so.
 
-use std::collections::BTreeMap;
-
+use aegis_answers::proposals::DocumentMembers;
+use aegis_client::Client;
 use aegis_explain::DocumentEffect;
 use aegis_ledger::ProposalType;
+use serde::Deserialize as _;
 use serde_json::value::{RawValue, to_raw_value};
+use serde_json::{Value, json};
 
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::text_file;
-use crate::voter::policy_file;
-
-type Members = BTreeMap<String, Box<RawValue>>;
+use crate::voter::policy_file::{self, ListedCategories};
 
 /// Lets a `policy_update` contain policies as `aegis policy show -o json` prints them. Fails for a bare policy, which the
 /// cluster would accept and ignore. Any other text stays as it is.
 pub(super) fn with_policies(text: String) -> Result<String, Failure> {
-    let mut document: Members = serde_json::from_str(&text).unwrap_or_default();
+    let mut document: DocumentMembers = serde_json::from_str(&text).unwrap_or_default();
     let kind = document.get("type").and_then(|kind| serde_json::from_str(kind.get()).ok());
     let Some(content) = document.get("content").filter(|_| kind == Some(ProposalType::PolicyUpdate)) else {
         return Ok(text);
@@ -26,7 +26,7 @@ pub(super) fn with_policies(text: String) -> Result<String, Failure> {
             Failure::say(Exit::Usage, "the content is a bare policy, which would change nothing; nothing was proposed");
         return Err(failure.advise(r#"write the content as {"policy": ...}, for example with jq '{policy: .}'"#));
     }
-    let mut content: Members = serde_json::from_str(content.get()).unwrap_or_default();
+    let mut content: DocumentMembers = serde_json::from_str(content.get()).unwrap_or_default();
     let mut is_changed = false;
     let mut cleaned = |policy: &RawValue| {
         if policy_file::is_printed(policy.get()) {
@@ -51,6 +51,21 @@ pub(super) fn with_policies(text: String) -> Result<String, Failure> {
 
 fn raw(value: &impl serde::Serialize) -> Box<RawValue> {
     to_raw_value(value).expect("all keys are texts")
+}
+
+/// Warns if the printed policies of a `policy_update` list categories that do not use them.
+pub(super) async fn warn_of_categories(console: &mut Console, client: &Client, text: &str) {
+    let document: Value = serde_json::from_str(text).unwrap_or_default();
+    if document["type"] != ProposalType::PolicyUpdate.as_str() {
+        return;
+    }
+    let content = &document["content"];
+    let policies = content["policies"].as_array().into_iter().flatten().chain([&content["policy"]]);
+    for listed in policies.filter_map(|it| ListedCategories::deserialize(it).ok()).filter(|it| !it.is_empty()) {
+        let remedy =
+            |category: &str| format!("also propose {}", json!({"category": category, "policy": listed.name()}));
+        listed.compare(console, client, remedy).await;
+    }
 }
 
 /// Warns if a document only looks like a change of the cluster.

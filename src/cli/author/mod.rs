@@ -2,6 +2,7 @@
 
 mod changes;
 pub(crate) mod election;
+mod faults;
 pub(crate) mod policy;
 pub(crate) mod proposals;
 pub(crate) mod propose;

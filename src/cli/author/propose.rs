@@ -5,13 +5,13 @@ use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::proposals::{self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted};
-use aegis_client::proposing::{DOCUMENT_BYTES_MAX, TieredDocument, canonical, document_of};
+use aegis_client::proposing::{DOCUMENT_BYTES_MAX, TieredDocument, document_of, with_defaults};
 use aegis_client::{Answer, Client, ClientError, Signer, home};
 use aegis_crypto::json::digits;
-use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
+use aegis_explain::{DocumentEffect, SECRET_VOTE};
 use aegis_files::secret;
-use aegis_ledger::{AgentId, Category, Document, Method, Name, ProposalType, Refusal, Status};
+use aegis_ledger::{AgentId, Category, Method, Name, ProposalType, Status};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Args, Command};
 use jiff::Timestamp;
@@ -19,8 +19,8 @@ use jiff::tz::TimeZone;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
-use super::changes;
 use super::election::ElectionFlags;
+use super::{changes, faults};
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::schedule::{ScheduleFlags, describe_opening, utc_warning};
@@ -268,32 +268,28 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     }
     let now = Timestamp::now();
     let settings = args.settings.settings(args.schedule.settings(now)?);
-    let text = match &args.file {
+    let written = match &args.file {
         Some(path) => text_file::read(path, FILE_BYTES_MAX)?,
         None => args.flags.document(&args.election, settings.clone())?,
     };
-    let text = changes::with_policies(text)?;
+    let text = changes::with_policies(written.clone())?;
     if let Some(doubt) = args.election.doubt() {
         context.console.settle_doubt(doubt)?;
     }
     if args.print {
-        let document = canonical(&text)?;
-        check(&text, &document).map_err(Failure::failed)?;
+        let document = with_defaults(&text)?;
+        faults::check(&text, &document)?;
         return context.console.deliver_bytes(printed(&document)? + "\n");
     }
     let client = context.client()?;
     let mut document = args.author.document(&client, &text).await?;
     changes::warn_if_outside(&mut context.console, &document);
     let submitted = args.author.send_in_tier(&mut context.console, &client, &mut document).await;
-    let receipt = submitted.map_err(|failure| {
-        let found = canonical(&text).map(|document| check(&text, &document));
-        match (failure.refusal(), found) {
-            (Some(_), Ok(Err(refusal))) => {
-                Failure::new(failure.exit(), refusal).with_problem(failure.problem().cloned())
-            }
-            _ => failure,
-        }
-    })?;
+    let receipt = submitted.map_err(|failure| faults::located(failure, &text, &document))?;
+    if let Some(warning) = receipt.warning.as_ref().filter(|_| DocumentEffect::warning(&document).is_none()) {
+        context.console.warn(plain(warning));
+    }
+    changes::warn_of_categories(&mut context.console, &client, &written).await;
     let id = receipt.proposal_id.to_string();
     if let Some(warning) = utc_warning(&settings, &TimeZone::system(), now) {
         context.console.note(warning);
@@ -312,13 +308,6 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
         context.console.line(told);
     }
     context.console.json_answer(&receipt.raw)
-}
-
-/// Checks a document like the ledger does. An error names the position in `text`, which the author has written. White
-/// space does not count towards the length.
-fn check(text: &str, document: &str) -> Result<(), Refusal> {
-    let text = if text.len() > DOCUMENT_BYTES_MAX { document } else { text };
-    Document::read(text).map(drop)
 }
 
 /// Formats a document with a line for each field. The values stay unchanged.

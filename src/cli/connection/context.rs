@@ -1,10 +1,8 @@
 //! The context of a command: the global options, the terminal and the cluster.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use aegis_answers::{Page, Target};
 use aegis_client::Client;
 use aegis_client::others::is_loopback;
 use aegis_files::secret;
@@ -13,7 +11,6 @@ use aegis_offline::folder::AUTHORITY;
 use aegis_words::words;
 use clap::{Args as ClapArgs, ValueEnum};
 use reqwest::Url;
-use serde_json::value::RawValue;
 
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -166,18 +163,4 @@ impl<'a> Context<'a> {
 fn is_unencrypted(endpoint: &str) -> bool {
     let url = Url::parse(endpoint.trim());
     url.is_ok_and(|url| url.scheme() == "http" && !is_loopback(&url))
-}
-
-/// Fetches all pages of a list and writes them like one answer of the API.
-pub(crate) async fn show_list<P: Page>(
-    context: &mut Context<'_>,
-    client: &Client,
-    list: &Target<P>,
-) -> Result<(), Failure> {
-    show_items(context, P::ITEMS, client.fetch_all(list).await?)
-}
-
-/// Writes items like an answer of the API that has no next page.
-pub(crate) fn show_items(context: &mut Context<'_>, list: &str, items: Vec<Box<RawValue>>) -> Result<(), Failure> {
-    context.console.json(&BTreeMap::from([(list, Some(items)), ("next_cursor", None)]))
 }

@@ -17,3 +17,4 @@ pub(crate) mod space;
 pub(crate) mod steps;
 pub(crate) mod verification;
 pub(crate) mod waiting;
+pub(crate) mod whole_list;

@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 
-use aegis_client::Client;
 use aegis_ledger::{EventPosition, Name};
 use aegis_notify::{
     Notifier, NotifyConfig, NotifyError, NotifyingCluster, WebhookStatus, WebhookSubscription, try_receivers,
@@ -52,7 +51,7 @@ impl From<NotifyError> for Failure {
     fn from(error: NotifyError) -> Self {
         match error {
             NotifyError::Client(error) => error.into(),
-            NotifyError::Config { .. } | NotifyError::MailServer(_) => Self::new(Exit::Negative, error),
+            NotifyError::Config { .. } => Self::new(Exit::Negative, error),
             NotifyError::NoEvent(_) => Self::new(Exit::NotFound, error),
             NotifyError::UnknownWebhook { ref known, .. } => {
                 let names: Vec<_> = known.iter().map(Name::as_str).collect();
@@ -80,6 +79,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &NotifyCommand) -> R
 }
 
 async fn serve(context: &mut Context<'_>, config: &NotifyConfig, supervision: &SupervisionArgs) -> Result<(), Failure> {
+    config.unused_settings().for_each(|unused| context.console.warn(unused));
     let notifier = Notifier::open(config)?;
     let client = context.client()?;
     let mut supervision = supervision.begin(context, "notifier", &client).await?;
@@ -155,13 +155,9 @@ fn status_json(webhook: &WebhookStatus) -> Value {
     })
 }
 
-async fn cluster_of(client: &Client) -> Result<NotifyingCluster, Failure> {
-    Ok(NotifyingCluster::of(&client.status().await?.value))
-}
-
 async fn test(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failure> {
-    let cluster = cluster_of(&context.client()?).await?;
-    let answers = try_receivers(config, &cluster).await?;
+    config.unused_settings().for_each(|unused| context.console.warn(unused));
+    let answers = try_receivers(config, &context.client()?).await?;
     let mut table = TextTable::new(&["RECEIVER", "ACCEPTED", "ANSWER"]);
     for one in &answers {
         let accepted = if one.is_accepted { "yes" } else { "no" };
@@ -194,7 +190,7 @@ async fn resend(
         context.console.note("the webhook has refused no events");
         return context.console.json(&json!({"accepted": []}));
     }
-    let cluster = cluster_of(&client).await?;
+    let cluster = NotifyingCluster::of(&client.status().await?.value);
     let mut accepted = Vec::new();
     for place in places {
         let id = subscription.resend(&client, &cluster, place).await?;

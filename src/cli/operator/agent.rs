@@ -1,5 +1,6 @@
 //! `aegis agent`: registers, lists and removes agents.
 
+use std::collections::BTreeSet;
 use std::env;
 use std::path::{Path, PathBuf};
 
@@ -19,10 +20,11 @@ use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value, json};
 
 use crate::connection::certificates;
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
 use crate::connection::electors::confirm_departure;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::connection::space::changed_agent;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
@@ -437,31 +439,34 @@ fn warn_unattested(context: &mut Context<'_>, agent: &AgentRegistered) {
 }
 
 pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    if context.wants_json() {
-        return show_list(context, client, &agents::LIST.target().largest_pages()).await;
-    }
+    let list = NamedAgents::read(client).await?;
     let mut table = TextTable::new(&["AGENT", "TYPE", ">WEIGHT", "STATUS", "ATTESTED", "NAME"]);
-    let is_gone = |agent: &Agent| agent.status == Standing::Removed && agent.weight == 0;
-    for agent in with_marked_names(client, |agent| !is_gone(agent)).await? {
+    for agent in list.agents.items().filter(|agent| agent.status != Standing::Removed || agent.weight > 0) {
         let attested = if agent.attested { "yes" } else { "no" };
-        table.row(&[&agent.agent_id, &agent.r#type, &agent.weight, &agent.status, &attested, &agent.name]);
+        table.row(&[&agent.agent_id, &agent.r#type, &agent.weight, &agent.status, &attested, &list.name_of(agent)]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }
 
-/// Reads the agents for a table. A member can take another's name, so such names get a remark.
-pub(crate) async fn with_marked_names(
-    client: &Client,
-    is_shown: impl Fn(&Agent) -> bool,
-) -> Result<Vec<Agent>, Failure> {
-    let mut agents = client.agents().await?;
-    agents.retain(is_shown);
-    let namesakes = client.namesakes(&agents).await?;
-    for agent in agents.iter_mut().filter(|agent| namesakes.contains(&agent.agent_id)) {
-        agent.name.push_str(" (looks like another member's name)");
+/// The agents, and those among them whose name looks like another member's.
+#[derive(serde::Serialize)]
+pub(crate) struct NamedAgents {
+    #[serde(flatten)]
+    pub(crate) agents: WholeList<agents::AgentList>,
+    namesakes: BTreeSet<AgentId>,
+}
+
+impl NamedAgents {
+    pub(crate) async fn read(client: &Client) -> Result<Self, Failure> {
+        let agents = WholeList::read(client, &agents::LIST.target().largest_pages()).await?;
+        let namesakes = client.namesakes(&Vec::from_iter(agents.items().cloned())).await?;
+        Ok(Self { agents, namesakes })
     }
-    Ok(agents)
+
+    pub(crate) fn name_of(&self, agent: &Agent) -> String {
+        let remark = if self.namesakes.contains(&agent.agent_id) { " (looks like another member's name)" } else { "" };
+        format!("{}{remark}", agent.name)
+    }
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Result<(), Failure> {

@@ -18,10 +18,11 @@ use clap::{Args, Subcommand};
 use serde_json::json;
 
 use crate::auditor::export::{self, ExportArgs};
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
 use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
 use crate::connection::space::changed_agent;
+use crate::connection::whole_list::WholeList;
 use crate::operator::agent;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::rule_set;
@@ -359,23 +360,20 @@ async fn show_created(
 
 /// Lists the members of the client's space.
 async fn members(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    if context.wants_json() {
-        return agent::list(context, client).await;
-    }
+    let list = agent::NamedAgents::read(client).await?;
     let mut table = TextTable::new(&["AGENT", "ROLE", "GROUPS", "TYPE", "STATUS", "NAME"]);
-    for member in agent::with_marked_names(client, |member| member.status != Standing::Removed).await? {
+    for member in list.agents.items().filter(|member| member.status != Standing::Removed) {
         let groups: Vec<_> = member.groups.iter().map(Name::as_str).collect();
         table.row(&[
             &member.agent_id,
-            &member.role.map_or_else(|| "-".to_owned(), |role| role.to_string()),
+            &member.role.as_ref().map_or_else(|| "-".to_owned(), |role| role.to_string()),
             &groups.join(", "),
             &member.r#type,
             &member.status,
-            &member.name,
+            &list.name_of(member),
         ]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }
 
 /// Reads a file with an id on each line.
@@ -394,11 +392,9 @@ fn listed(file: Option<&Path>) -> Result<Vec<AgentId>, Failure> {
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    if context.wants_json() {
-        return show_list(context, client, &spaces::LIST.target().largest_pages()).await;
-    }
+    let list = WholeList::read(client, &spaces::LIST.target().largest_pages()).await?;
     let mut table = TextTable::new(&["SPACE", ">MEMBERS", "READ BY", "ID"]);
-    for space in client.spaces().await? {
+    for space in list.items() {
         let readers = if space.public { "all" } else { "members" };
         let deletion = space
             .deletion
@@ -407,14 +403,10 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
         let id = format!("{}{}", space.id, deletion.unwrap_or_default());
         table.row(&[&space.space, &space.members, &readers, &id]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, space: &Answer<Space>) -> Result<(), Failure> {
-    if context.wants_json() {
-        return context.console.json_answer(&space.raw);
-    }
     context.console.line(render(space));
     let size = match client.read(&spaces::SIZE.of(&space.space)).await {
         Ok(size) => size.value.stored_bytes,
@@ -426,10 +418,11 @@ async fn show(context: &mut Context<'_>, client: &Client, space: &Answer<Space>)
     if let Some(bytes) = size {
         context.console.line(format_args!("{:<16}{bytes} bytes before compression", "stored"));
     }
-    if let Some(rule) = ballot_retention(client, Some(&space.id)).await? {
-        context.console.line(render_retention(&rule));
+    let rule = ballot_retention(client, Some(&space.id)).await?;
+    if let Some(rule) = &rule {
+        context.console.line(render_retention(rule));
     }
-    Ok(())
+    context.console.json_answer_with(&space.raw, &json!({"stored_bytes": size, "ballots": rule}))
 }
 
 /// The space `default` has no record and no limits, but it can have a rule of retention.

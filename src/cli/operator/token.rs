@@ -11,7 +11,8 @@ use clap::{Args, Subcommand, ValueEnum};
 use jiff::Timestamp;
 use serde_json::json;
 
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
@@ -139,12 +140,10 @@ async fn issue(
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    if context.wants_json() {
-        return show_list(context, client, &tokens::LIST.target().largest_pages()).await;
-    }
+    let list = WholeList::read(client, &tokens::LIST.target().largest_pages()).await?;
     let mut table = TextTable::new(&["TOKEN", "FOR", "NAME", "ISSUED", "ENDS"]);
-    for token in client.tokens().await? {
-        let agent = token.agent_id.map(|agent| format!("agent {agent}"));
+    for token in list.items() {
+        let agent = token.agent_id.as_ref().map(|agent| format!("agent {agent}"));
         let ends = match (token.ended_at, token.expires_at) {
             (Some(moment), _) => format!("revoked {}", local(moment.timestamp())),
             (None, Some(moment)) if !token.is_good => {
@@ -155,12 +154,11 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
         };
         table.row(&[
             &token.token_id,
-            &agent.or(token.role.map(|role| role.to_string())).unwrap_or_default(),
-            &token.name.unwrap_or_default(),
+            &agent.or(token.role.as_ref().map(|role| role.to_string())).unwrap_or_default(),
+            &token.name.as_deref().unwrap_or_default(),
             &local(token.issued_at.timestamp()),
             &ends,
         ]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }

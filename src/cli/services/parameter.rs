@@ -4,17 +4,20 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use aegis_answers::parameters::{self, Parameter};
+use aegis_answers::{Page, Target};
 use aegis_client::{ChangeCondition, DecidedParameter, ParameterProposal, ParameterWatch};
 use aegis_explain::time::{local, parse_seconds};
 use aegis_ledger::Name;
 use clap::{Args, Subcommand};
+use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
 use super::trust::{SpaceTrustArgs, client_of_space};
 use super::warn_of_stalls;
 use crate::author::propose::Author;
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
 use crate::connection::steps;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
@@ -110,32 +113,21 @@ pub(crate) async fn run(context: &mut Context<'_>, command: ParameterCommand) ->
                 }
             }
         }
-        ParameterCommand::List => {
-            let (client, list) =
-                (client_of_space(context).await?.0, aegis_answers::governance::PARAMETERS.target().largest_pages());
-            if context.wants_json() {
-                return show_list(context, &client, &list).await;
-            }
-            context.console.line(table(&client.read_all(&list).await?));
-            Ok(())
-        }
-        ParameterCommand::History { name } => {
-            let (client, list) = (client_of_space(context).await?.0, parameters::HISTORY.of(name).largest_pages());
-            if context.wants_json() {
-                return show_list(context, &client, &list).await;
-            }
-            context.console.line(table(&client.read_all(&list).await?));
-            Ok(())
-        }
+        ParameterCommand::List => list(context, aegis_answers::governance::PARAMETERS.target()).await,
+        ParameterCommand::History { name } => list(context, parameters::HISTORY.of(name)).await,
     }
 }
 
-fn table(parameters: &[Parameter]) -> TextTable {
+async fn list<P>(context: &mut Context<'_>, target: Target<P>) -> Result<(), Failure>
+where
+    P: Page<Item = Parameter> + DeserializeOwned,
+{
+    let list = WholeList::read(&client_of_space(context).await?.0, &target.largest_pages()).await?;
     let mut table = TextTable::new(&["NAME", ">VERSION", "PROPOSAL", "SINCE", "VALUE"]);
-    for Parameter { name, value, version, since, proposal_id } in parameters {
+    for Parameter { name, value, version, since, proposal_id } in list.items() {
         table.row(&[name, version, proposal_id, &local(since.timestamp()), value]);
     }
-    table
+    context.console.show(&list, table)
 }
 
 impl ReadArgs {

@@ -3,6 +3,7 @@
 //! A command hands over its result as a value and as text, and the console prints one of them. Lost output does not
 //! interrupt the command, unless it is the command's product. [`Console::finish`] chooses the exit code (ADR 68).
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{self, IsTerminal as _};
 use std::time::{Duration, Instant};
@@ -10,8 +11,8 @@ use std::time::{Duration, Instant};
 pub(crate) use aegis_answers::plain;
 use aegis_client::{ClientError, NodeAnswer, ReportProgress, Reporter};
 use serde::Serialize;
-use serde_json::json;
 use serde_json::value::RawValue;
+use serde_json::{Value, json};
 
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stream::OutputStream;
@@ -147,6 +148,18 @@ impl Console {
     /// Prints a node's answer unchanged, if the user wants JSON.
     pub(crate) fn json_answer(&mut self, answer: &NodeAnswer) -> Result<(), Failure> {
         if self.wants_json() && !answer.body.is_empty() { self.json(&answer.read::<&RawValue>()?) } else { Ok(()) }
+    }
+
+    /// Prints a node's answer, and the fields of `added`: what the command has found out besides.
+    pub(crate) fn json_answer_with(&mut self, answer: &NodeAnswer, added: &Value) -> Result<(), Failure> {
+        #[derive(Serialize)]
+        struct Joined<'a> {
+            #[serde(flatten)]
+            answer: BTreeMap<String, &'a RawValue>,
+            #[serde(flatten)]
+            added: &'a Value,
+        }
+        self.json(&Joined { answer: answer.read()?, added })
     }
 
     /// Prints a command's only JSON document. The results of its further steps go to standard error.

@@ -16,9 +16,10 @@ use aegis_ledger::acts::{GiveTruth, VerifyOutcome};
 use aegis_ledger::{Act, AgentId, Argument, DelegationScope, Form, LedgerTime, Ordered, Principal};
 use serde_json::{Map, Value};
 
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::space::ChangedSpace;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
@@ -129,19 +130,14 @@ pub(crate) async fn give(
 pub(crate) async fn delegations(context: &mut Context<'_>, from: Option<&AgentId>) -> Result<(), Failure> {
     let client = &context.client()?;
     let from = home::agent_if_any(client, from).await?;
-    let from = from.as_ref();
-    if context.wants_json() {
-        let list = DELEGATIONS.target().with_some("from", from);
-        return show_list(context, client, &list.largest_pages()).await;
-    }
+    let list = WholeList::read(client, &DELEGATIONS.target().with_some("from", from).largest_pages()).await?;
     let mut table = TextTable::new(&["FROM", "SCOPE", "TO", "SINCE", "UNTIL"]);
-    for delegation in client.delegations(from).await? {
+    for delegation in list.items() {
         let since = local(delegation.since.timestamp());
         let until = delegation.until.map(Time::timestamp).map_or_else(String::new, local);
         table.row(&[&delegation.from, &delegation.scope, &delegation.to, &since, &until]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }
 
 /// A delegation applies to proposals that open while it is in force, so revoking it does not change open votes.
@@ -173,7 +169,8 @@ fn all_revoked(standing: &[Delegation]) -> String {
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &TypedAct) -> Result<(), Failure> {
     let client = context.client()?;
-    let act = complete_agents(&client, args.act()?).await?;
+    let (act, listed) = args.act()?;
+    let act = complete_agents(&client, act).await?;
     revote::confirm(&mut context.console, &client, &act).await?;
     let agent = home::agent_if_any(&client, args.by.agent()).await?;
     let standing = match (&act, agent) {
@@ -207,6 +204,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &TypedAct) -> Result<()
         _ => None,
     };
     let answer = client.act(act, key.signer().as_ref()).await?;
+    let message = match listed {
+        Some(listed) => listed.report(&mut context.console, &client).await,
+        None => message,
+    };
     if let Some(proposal) = judged {
         // An oracle can sign without the right to read.
         match client.proposal(proposal).await {

@@ -4,23 +4,22 @@ mod overrides;
 mod rules;
 mod touched;
 
-use std::collections::BTreeMap;
-
-use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
-use aegis_answers::proposals::ProposalQuery;
-use aegis_client::answering::{pending, read, read_all, read_checked, read_ending};
+use aegis_answers::Time;
+use aegis_answers::approvals::{ApprovalDetails, ApprovalList, ApprovalSelection};
+use aegis_client::answering::{read, read_checked};
 use aegis_client::consent::DescribedDocument;
 use aegis_client::{Client, Signer, VoterInput, home};
 use aegis_explain::advice::in_columns;
-use aegis_explain::approval::{ApprovalEnding, awaited, has_enough, shown_beside};
+use aegis_explain::approval::{ApprovalEnding, awaited, describe_ending, has_enough, listed, shown_beside};
 use aegis_explain::time::{left, local};
 use aegis_files::secret;
 use aegis_ledger::query::ApprovalStatus;
-use aegis_ledger::{AgentId, Choice, ProposalType};
+use aegis_ledger::{AgentId, Choice};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
 
-use crate::connection::context::{Context, show_items};
+use crate::connection::context::Context;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
@@ -47,6 +46,12 @@ struct ApprovalListArgs {
     /// Also list past approvals, and how each one ended
     #[arg(long)]
     all: bool,
+    /// Only approvals that were requested at this time or later, like 2027-01-31T00:00:00Z; implies --all
+    #[arg(long, value_name = "TIME")]
+    since: Option<Timestamp>,
+    /// Only approvals that were requested before this time; implies --all
+    #[arg(long, value_name = "TIME")]
+    until: Option<Timestamp>,
 }
 
 #[derive(Debug, Subcommand)]
@@ -91,30 +96,36 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
     match &args.command {
         None => list(context, &client, &args.list).await,
         Some(ApprovalsCommand::List(args)) => list(context, &client, args).await,
-        Some(ApprovalsCommand::Show { approval }) => {
-            let (approval, document) = read_checked(&client, approval).await?;
-            if context.wants_json() {
-                return context.console.json_answer(&approval.raw);
-            }
-            let described =
-                DescribedDocument::of_text(&client, *approval.approval_id, &document.body, approval.digest).await?;
-            let mut text = with_advice(&client, &approval, &described).await;
-            text.push_str(&match approval.status.known() {
-                Some(ApprovalStatus::Pending) if has_enough(&approval) => "the answers are being counted".to_owned(),
-                Some(ApprovalStatus::Pending) => awaited(&approval),
-                Some(ApprovalStatus::Refused) => read_ending(&client, &approval).await?.describe(&approval),
-                _ => format!("approvers could answer until {}", local(approval.until.timestamp())),
-            });
-            context.console.line(text);
-            context.console.note(NODES_WORD);
-            Ok(())
-        }
+        Some(ApprovalsCommand::Show { approval }) => show(context, &client, approval).await,
         Some(ApprovalsCommand::Approve(args)) => answer(context, &client, args, Choice::For).await,
         Some(ApprovalsCommand::Refuse(args)) => answer(context, &client, args, Choice::Against).await,
         Some(ApprovalsCommand::Rules(args)) => rules::run(context, &client, args).await,
         Some(ApprovalsCommand::Overrides) => overrides::list(context, &client).await,
         Some(ApprovalsCommand::RecordOverride(args)) => overrides::record(context, &client, args).await,
     }
+}
+
+async fn show(context: &mut Context<'_>, client: &Client, id: &str) -> Result<(), Failure> {
+    let (approval, document) = read_checked(client, id).await?;
+    let described = DescribedDocument::of_text(client, *approval.approval_id, &document.body, approval.digest).await?;
+    if context.wants_json() {
+        return context.console.json_answer_with(&approval.raw, &serde_json::json!({"doubts": described.doubts}));
+    }
+    let mut text = with_advice(client, &approval, &described).await;
+    for (what, time) in
+        [("requested", approval.requested_at), ("decided", approval.decided_at), ("used", approval.used_at)]
+    {
+        text.extend(time.map(|time| format!("{what} at {}\n", local(time.timestamp()))));
+    }
+    text.push_str(&match approval.status.known() {
+        Some(ApprovalStatus::Pending) if has_enough(&approval) => "the answers are being counted".to_owned(),
+        Some(ApprovalStatus::Pending) => awaited(&approval),
+        Some(ApprovalStatus::Refused) => describe_ending(&approval),
+        _ => format!("approvers could answer until {}", local(approval.until.timestamp())),
+    });
+    context.console.line(text);
+    context.console.note(NODES_WORD);
+    Ok(())
 }
 
 /// Formats an approval, with the advice for it while approvers can answer.
@@ -128,72 +139,55 @@ async fn with_advice(client: &Client, approval: &ApprovalDetails, described: &De
     }
 }
 
-/// Lists past and present approvals, and how each ended.
-async fn list_all(context: &mut Context<'_>, client: &Client, me: Option<&AgentId>) -> Result<(), Failure> {
-    let mut all = read_all(client, ApprovalSelection::All).await?;
-    all.retain(|(_, approval)| me.is_none_or(|me| part(approval, me).is_some()));
-    if context.wants_json() {
-        let json = all.into_iter().map(|(json, _)| json).collect();
-        return show_items(context, "approvals", json);
+fn history(approvals: &WholeList<ApprovalList>) -> TextTable {
+    let mut table =
+        TextTable::new(&["APPROVAL", "REQUESTED", "RESULT", "APPROVED", "BY", "REQUESTER", "TITLE (BY THE REQUESTER)"]);
+    for approval in approvals.items() {
+        let requested = approval.requested_at.map(Time::timestamp).map(local).unwrap_or_default();
+        let result = if approval.status == ApprovalStatus::Pending { "-".to_owned() } else { approval.result() };
+        let (approved, by) =
+            (format!("{} of {}", approval.approved_by.len(), approval.need), listed(&approval.approved_by));
+        table.row(&[&approval.approval_id, &requested, &result, &approved, &by, &approval.requester, &approval.title]);
     }
-    let query = ProposalQuery::of_type(ProposalType::Approval);
-    let statuses = client.all_proposals(&query).await?.into_iter();
-    let statuses: BTreeMap<_, _> = statuses.filter_map(|one| Some((one.proposal_id, one.status.known()?))).collect();
-    let mut table = TextTable::new(&["APPROVAL", "RESULT", "APPROVED", "REQUESTER", "TITLE (BY THE REQUESTER)"]);
-    for (_, approval) in &all {
-        let result = match approval.status.known() {
-            Some(ApprovalStatus::Refused) => {
-                let status = statuses.get(&approval.approval_id).copied();
-                ApprovalEnding::of(approval, status).as_str().to_owned()
-            }
-            Some(ApprovalStatus::Pending) => "-".to_owned(),
-            _ => approval.status.to_string(),
-        };
-        let approved = format!("{} of {}", approval.approved_by.len(), approval.need);
-        let row = (&approval.approval_id, &approval.requester, &approval.title);
-        table.row(&[row.0, &result, &approved, row.1, row.2]);
-    }
-    context.console.line(table);
-    Ok(())
+    table
 }
 
 async fn list(context: &mut Context<'_>, client: &Client, args: &ApprovalListArgs) -> Result<(), Failure> {
     let agent = home::agent_if_any(client, args.agent.as_ref()).await?;
-    if args.all {
-        return list_all(context, client, agent.as_ref()).await;
+    if args.all || args.since.or(args.until).is_some() {
+        let target = ApprovalSelection::All.target().with_some("since", args.since).with_some("until", args.until);
+        let mut all = WholeList::read(client, &target.largest_pages()).await?;
+        all.retain(|approval| agent.as_ref().is_none_or(|agent| part(approval, agent).is_some()));
+        return context.console.show(&all, history(&all));
     }
-    let pending = pending(client, agent.as_ref()).await?;
-    if context.wants_json() {
-        let json = pending.into_iter().map(|(json, _)| json).collect();
-        return show_items(context, "approvals", json);
-    }
+    let mut pending = WholeList::read(client, &ApprovalSelection::Pending.target().largest_pages()).await?;
+    pending.retain(|approval| agent.as_ref().is_none_or(|agent| approval.awaits.contains(agent)));
     let mut table = TextTable::new(&["APPROVAL", "APPROVED", "REQUESTER", "TIME LEFT", "TITLE (BY THE REQUESTER)"]);
     if pending.is_empty() {
         match &agent {
             Some(agent) => context.console.note(format_args!("no approval waits for an answer from {agent}")),
             None => context.console.note("no approvals are pending"),
         }
-        return Ok(());
+        return context.console.json(&pending);
     }
-    for (_, approval) in &pending {
+    for approval in pending.items() {
         let approved = format!("{} of {}", approval.approved_by.len(), approval.need);
         let left = left(approval.until.timestamp(), Timestamp::now());
         let row = (&approval.approval_id, &approval.requester, &approval.title);
         table.row(&[row.0, &approved, row.1, &left, row.2]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&pending, table)
 }
 
 /// Returns the message and the exit code for a requester whose approval was not given.
-pub(crate) fn failure_of(ending: ApprovalEnding, approval: &ApprovalDetails) -> Failure {
-    let exit = match ending {
+pub(crate) fn failure_of(approval: &ApprovalDetails) -> Failure {
+    let exit = match approval.why_not_given() {
         ApprovalEnding::Void => Exit::InDoubt,
         ApprovalEnding::Withdrawn => Exit::Silence,
         _ if !approval.refused_by.is_empty() => Exit::NotApproved,
         _ => Exit::Silence,
     };
-    Failure::say(exit, ending.describe(approval))
+    Failure::say(exit, describe_ending(approval))
 }
 
 /// Signs an answer to the approval that was shown.
@@ -214,8 +208,7 @@ async fn answer(context: &mut Context<'_>, client: &Client, args: &AnswerArgs, c
     let text = with_advice(client, &approval, &described).await;
     context.console.note(text.trim_end());
     if approval.status == ApprovalStatus::Refused {
-        let ending = read_ending(client, &approval).await?.describe(&approval);
-        let message = format!("{ending}; nothing was signed");
+        let message = format!("{}; nothing was signed", describe_ending(&approval));
         return Err(Failure::say(Exit::Failed, message));
     }
     let is_approval = choice == Choice::For;

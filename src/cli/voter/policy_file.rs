@@ -9,10 +9,13 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
 
+use aegis_client::Client;
 use aegis_crypto::{JsonError, JsonLimits, from_slice_strict};
-use aegis_ledger::{Policy, Ppb};
+use aegis_ledger::{Category, Name, Policy, Ppb};
+use serde::Deserialize;
 use serde_json::value::RawValue;
 
+use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::Failure;
 use crate::terminal::text_file;
 
@@ -23,9 +26,61 @@ const FILE_BYTES_MAX: usize = 2 * BYTES_MAX;
 /// The fields that the API adds to a policy.
 const ADDED: [&str; 3] = ["categories", "since", "proposal_id"];
 
-pub(crate) fn read(file: &Path) -> Result<Policy, Failure> {
+/// The policy's name, and the categories that a printed policy lists. Installing a policy does not assign them.
+#[derive(Deserialize)]
+pub(crate) struct ListedCategories {
+    name: Name,
+    #[serde(default)]
+    categories: Vec<Category>,
+}
+
+pub(crate) fn read(file: &Path) -> Result<(Policy, ListedCategories), Failure> {
     let text = text_file::read(file, FILE_BYTES_MAX)?;
-    parse(&text).map_err(|error| text_file::json_fault(file.display(), &text, &error))
+    let policy = parse(&text).map_err(|error| text_file::json_fault(file.display(), &text, &error))?;
+    Ok((policy, serde_json::from_str(&text).map_err(Failure::context(file.display()))?))
+}
+
+impl ListedCategories {
+    /// Warns of the listed categories that do not use the policy now. Returns those that do, if the caller may read them.
+    pub(crate) async fn compare(
+        &self,
+        console: &mut Console,
+        client: &Client,
+        remedy: impl Fn(&str) -> String,
+    ) -> Option<Vec<String>> {
+        let name = &self.name;
+        let policies = client.policies().await.inspect_err(|error| {
+            console.warn(format_args!("cannot tell which categories use the policy {name}: {error}"));
+        });
+        let policies = policies.ok()?;
+        let used = policies.all().filter(|it| it.policy.name == *name).flat_map(|it| &it.categories);
+        let used = Vec::from_iter(used.map(ToString::to_string));
+        for category in self.categories.iter().map(|it| it.as_str()).filter(|it| !used.iter().any(|used| used == it)) {
+            let remedy = remedy(category);
+            console.warn(format_args!(
+                "`categories` has no effect, so {category} does not use {name}; if it should, {remedy}"
+            ));
+        }
+        Some(used)
+    }
+
+    /// Says which categories use a policy that was just installed.
+    pub(crate) async fn report(&self, console: &mut Console, client: &Client) -> String {
+        let name = &self.name;
+        match self.compare(console, client, |category| format!("add --category {category}")).await {
+            None => format!("installed {name}"),
+            Some(used) if used.is_empty() => format!("installed {name}; no category uses it"),
+            Some(used) => format!("installed {name}, for {}", plain(&used.join(", "))),
+        }
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.categories.is_empty()
+    }
+
+    pub(crate) const fn name(&self) -> &Name {
+        &self.name
+    }
 }
 
 /// Whether a policy has a field that only the API adds.
@@ -77,7 +132,6 @@ fn blank(policy: &mut String, name: &str, value: Range<usize>) {
 
 #[cfg(test)]
 mod tests {
-    use aegis_ledger::Category;
     use serde_json::{Value, json};
 
     use super::*;

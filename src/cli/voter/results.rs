@@ -68,7 +68,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result
                 .advise(format_args!("`aegis results {proposal}` shows its state, and --timeout waits longer")));
         }
         let answer = client.results(proposal).await?;
-        if context.wants_json() {
+        if context.wants_json() && answer.results.excluded == 0 {
             context.console.json_answer(&answer.raw)?;
             continue;
         }
@@ -77,6 +77,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result
         }
         let counted = ResultSheetData::fetch(&client, answer.value).await?;
         context.console.line(counted.render(Timestamp::now()));
+        let left_out = BTreeMap::from_iter(counted.left_out.iter().map(|(voter, why)| (voter, why.to_string())));
+        context.console.json_answer_with(&answer.raw, &serde_json::json!({"left_out": left_out}))?;
     }
     Ok(())
 }

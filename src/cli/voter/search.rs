@@ -1,7 +1,6 @@
 //! `aegis search`: finds words in titles, texts, reasons and agents.
 
-use std::collections::BTreeMap;
-
+use aegis_answers::PAGE_ITEMS_MAX;
 use aegis_answers::proposals::ProposalQuery;
 use aegis_answers::search::{FoundAgent, SearchHit, SearchPassage, SearchQuery};
 use aegis_client::home;
@@ -9,6 +8,8 @@ use aegis_explain::time::local;
 use aegis_ledger::AgentId;
 use clap::Args;
 use jiff::Timestamp;
+use serde::Serialize;
+use serde_json::value::RawValue;
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
@@ -50,6 +51,9 @@ pub(crate) struct SearchArgs {
     /// The most results to show
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..))]
     limit: u32,
+    /// Continue an earlier search, from its `next_cursor`
+    #[arg(long)]
+    cursor: Option<String>,
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<(), Failure> {
@@ -67,32 +71,37 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
         until: args.until,
     };
     let limit = usize::try_from(args.limit).unwrap_or(usize::MAX);
-    let (mut hits, mut raw_hits, mut agents) = (Vec::new(), Vec::new(), Vec::new());
-    let mut cursor = None::<String>;
+    let target = query.target().with_some("outcome", args.outcome.as_deref());
+    let (mut hits, mut found) = (Vec::new(), FoundTexts { next_cursor: args.cursor.clone(), ..FoundTexts::default() });
     loop {
-        let target = query.target().with_some("outcome", args.outcome.as_deref());
-        let page = client.read(&target.with_some("cursor", cursor)).await?;
-        raw_hits.extend(page.raw_items()?);
+        let target = target.clone().with("limit", (limit - hits.len()).min(PAGE_ITEMS_MAX));
+        let page = client.read(&target.with_some("cursor", found.next_cursor)).await?;
+        found.hits.extend(page.raw_items()?);
         hits.extend(page.value.hits);
-        agents.extend(page.value.agents);
-        cursor = page.value.next_cursor;
-        if cursor.is_none() || hits.len() >= limit {
+        found.agents.extend(page.value.agents);
+        found.agents_truncated |= page.value.agents_truncated;
+        found.next_cursor = page.value.next_cursor;
+        if found.next_cursor.is_none() || hits.len() >= limit {
             break;
         }
     }
-    let is_complete = cursor.is_none() && hits.len() <= limit;
-    hits.truncate(limit);
-    raw_hits.truncate(limit);
-    if context.wants_json() {
-        let agents = serde_json::value::to_raw_value(&agents).map_err(Failure::context("agents"))?;
-        let hits = serde_json::value::to_raw_value(&raw_hits).map_err(Failure::context("results"))?;
-        return context.console.json(&BTreeMap::from([("agents", agents), ("hits", hits)]));
+    context.console.show(&found, render(&found.agents, &hits))?;
+    if found.agents_truncated {
+        context.console.note("more agents may match; `aegis agent list` lists all");
     }
-    context.console.line(render(&agents, &hits));
-    if !is_complete {
-        context.console.note(format_args!("Only the newest {limit} results are shown; see --limit."));
+    if let Some(cursor) = &found.next_cursor {
+        context.console.note(format_args!("there may be more results; list them with --cursor {}", plain(cursor)));
     }
     Ok(())
+}
+
+/// Several pages of results, in the form of one.
+#[derive(Default, Serialize)]
+struct FoundTexts {
+    agents: Vec<FoundAgent>,
+    agents_truncated: bool,
+    hits: Vec<Box<RawValue>>,
+    next_cursor: Option<String>,
 }
 
 fn render(agents: &[FoundAgent], hits: &[SearchHit]) -> String {

@@ -49,9 +49,6 @@ pub(crate) async fn run(
     agent: Option<&AgentId>,
 ) -> Result<(), Failure> {
     let (answer, document) = client.checked_proposal(proposal).await?;
-    if context.wants_json() {
-        return context.console.json_answer(&answer.raw);
-    }
     let text = answer.value;
     let electors = Electors::fetch(client, &text).await?;
     let reader = match agent.filter(|_| text.status == Status::Voting) {
@@ -61,8 +58,13 @@ pub(crate) async fn run(
     let described = DescribedDocument::of_text(client, *text.proposal_id, &document.body, Some(text.digest)).await?;
     let shown = render(&text, &described, &electors, reader.as_ref(), Timestamp::now());
     context.console.line(shown.trim_end());
-    context.console.note(NODES_WORD);
-    Ok(())
+    if !context.wants_json() {
+        context.console.note(NODES_WORD);
+    }
+    let may_vote = reader.map(|reader| reader.may_vote);
+    context
+        .console
+        .json_answer_with(&answer.raw, &serde_json::json!({"doubts": described.doubts, "may_vote": may_vote}))
 }
 
 impl<'a> ReadingAgent<'a> {

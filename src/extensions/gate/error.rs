@@ -7,7 +7,7 @@ use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
 use aegis_client::ClientError;
 use aegis_crypto::Digest;
-use aegis_explain::approval::{ApprovalEnding, standing};
+use aegis_explain::approval::{describe_ending, standing};
 use aegis_explain::time::local;
 use aegis_ledger::{AgentId, Name, Outcome, ProposalNo};
 use jiff::Timestamp;
@@ -68,8 +68,8 @@ pub enum GateError {
 
     #[error("{}", standing(.0))]
     Undecided(Box<ApprovalDetails>),
-    #[error("{}", .0.describe(.1))]
-    NotGiven(ApprovalEnding, Box<ApprovalDetails>),
+    #[error("{}", describe_ending(.0))]
+    NotGiven(Box<ApprovalDetails>),
     #[error("these nodes have another request as {0}")]
     OtherRequest(ProposalNo),
     #[error("the time to answer {0} is over, but there is no result")]

@@ -3,7 +3,6 @@
 use std::time::{Duration, Instant};
 
 use aegis_answers::approvals::ApprovalDetails;
-use aegis_client::answering::read_ending;
 use aegis_client::{Client, ClientError, CommandKeys, Reporter};
 use aegis_crypto::Digest;
 use aegis_explain::approval::{standing, with_reasons};
@@ -136,10 +135,7 @@ impl PendingApproval {
                 Some(ApprovalStatus::Used) => {
                     return Err(GateError::Used(self.id));
                 }
-                _ => {
-                    let ending = read_ending(client, &approval).await?;
-                    return Err(GateError::NotGiven(ending, Box::new(approval)));
-                }
+                _ => return Err(GateError::NotGiven(Box::new(approval))),
             }
             let now = (approval.approved_by.clone(), approval.refused_by.clone());
             if shown.as_ref() != Some(&now) {

@@ -1,7 +1,7 @@
 //! Tells approvers that a request waits for their answer: at once, and again when a quarter of the time is left. Also
 //! tells them and the requester how the request ended.
 //!
-//! Each message is sent in its own task, so a slow server delays nobody else. A message only describes the request and
+//! Each message is sent in its own task, so a slow chat delays nobody else. A message only describes the request and
 //! how to answer it: nothing in the message can approve.
 
 use std::collections::BTreeMap;
@@ -14,22 +14,20 @@ use aegis_answers::events::EventDetails;
 use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, ClientError, until_answered};
-use aegis_crypto::{Digest, Hasher};
+use aegis_crypto::Hasher;
 use aegis_files::{secret, state};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{EventPosition, ProposalType};
 use aegis_probes::WatchedTask;
 use jiff::Timestamp;
-use lettre::message::Mailbox;
 use tokio::task::JoinSet;
 
-use crate::chat::Chat;
+use crate::addresses::{Address, AddressBook};
 use crate::cluster::NotifyingCluster;
-use crate::config::{Approver, NotifyConfig};
+use crate::config::NotifyConfig;
 use crate::ending::EndedRequest;
 use crate::error::NotifyError;
 use crate::events;
-use crate::mail::Mailer;
 use crate::notes::Notes;
 use crate::notice::Notice;
 use crate::outbound::DeliveryError;
@@ -52,50 +50,6 @@ const OVERRIDE: &str = "override ";
 /// like `alice 0 decision`.
 type ApprovalMessages = BTreeMap<String, BTreeMap<String, Option<Timestamp>>>;
 
-/// A mail address or chat at which an approver is reached.
-pub(crate) enum Address {
-    Mail(Arc<Mailer>, Mailbox),
-    Chat(Chat),
-}
-
-impl Address {
-    /// The addresses of an approver.
-    pub(crate) fn all_of(approver: &Approver, mailer: Option<&Arc<Mailer>>) -> Result<Vec<Self>, NotifyError> {
-        let mail = approver.mail.iter().zip(mailer).map(|(to, mailer)| Self::Mail(Arc::clone(mailer), to.clone()));
-        let mut addresses: Vec<_> = mail.collect();
-        if let Some(url) = &approver.chat {
-            let chat = Chat::new(url, approver.chat_kind, approver.private);
-            let unable = |source| NotifyError::Chat { agent: approver.agent.clone(), source };
-            addresses.push(Self::Chat(chat.map_err(unable)?));
-        }
-        Ok(addresses)
-    }
-
-    /// The addresses of all people in the configuration. Somebody who is both a voter and an approver has them once.
-    pub(crate) fn by_agent(config: &NotifyConfig) -> Result<BTreeMap<String, Vec<Arc<Self>>>, NotifyError> {
-        let mailer = config.mailer()?;
-        let mut addresses = BTreeMap::new();
-        for person in config.approver.iter().chain(&config.voter) {
-            let found = Self::all_of(person, mailer.as_ref())?.into_iter();
-            addresses.insert(person.agent.to_string(), found.map(Arc::new).collect());
-        }
-        Ok(addresses)
-    }
-
-    /// Sends a notice, and returns the server's answer. A notice keeps its id when it is sent again.
-    pub(crate) async fn send(
-        &self,
-        notice: &Notice,
-        id: &Digest,
-        reminds_of: Option<&Digest>,
-    ) -> Result<String, DeliveryError> {
-        match self {
-            Self::Mail(mailer, to) => mailer.send(to, notice, id, reminds_of).await,
-            Self::Chat(chat) => chat.send(notice).await,
-        }
-    }
-}
-
 /// The result of sending a message.
 struct SentRequest {
     message: AddressedMessage,
@@ -108,7 +62,7 @@ struct SentRequest {
 
 /// Sends messages about approvals, and keeps track of them.
 pub(crate) struct ApprovalNotifier {
-    addresses: BTreeMap<String, Vec<Arc<Address>>>,
+    addresses: AddressBook,
     cluster: NotifyingCluster,
     file: PathBuf,
     told: ApprovalMessages,
@@ -182,15 +136,8 @@ impl ApprovalNotifier {
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("approvals.json");
         let told: Option<ApprovalMessages> = state::read_json(&file)?;
-        let mailer = config.mailer()?;
-        let mut addresses: BTreeMap<String, Vec<Arc<Address>>> = BTreeMap::new();
-        for approver in &config.approver {
-            let found = Address::all_of(approver, mailer.as_ref())?;
-            let known = addresses.entry(approver.agent.to_string()).or_default();
-            known.extend(found.into_iter().map(Arc::new));
-        }
         Ok(Self {
-            addresses,
+            addresses: Address::book(config, &config.approver)?,
             cluster,
             file,
             told: told.unwrap_or_default(),

@@ -16,7 +16,7 @@ use crate::outbound::{self, DeliveryError, OutboundError};
 const ANSWER_BYTES_MAX: usize = 64 << 10;
 /// The most characters that Discord accepts in a message.
 const DISCORD_CHARS_MAX: usize = 2_000;
-/// The most characters for the other chat services. They accept more, but nobody would read it.
+/// The most characters for the other chat services. Slack splits a longer message, and Google Chat refuses one.
 const CHARS_MAX: usize = 4_000;
 /// Discord's flag that turns off link previews in a message.
 const SUPPRESS_EMBEDS: u32 = 1 << 2;
@@ -58,11 +58,7 @@ impl ChatKind {
             before.is_some_and(|before| before.is_empty() || before.ends_with('.'))
         };
         let known = DOMAINS.iter().find(|(domain, _)| is_in(domain));
-        match known.map_or(Self::Mattermost, |(_, kind)| *kind) {
-            // Discord accepts Slack's message format at URLs that end in `/slack`.
-            Self::Discord if url.path().ends_with("/slack") => Self::Slack,
-            kind => kind,
-        }
+        known.map_or(Self::Mattermost, |(_, kind)| *kind)
     }
 
     /// Builds the request body for a notice.
@@ -70,24 +66,19 @@ impl ChatKind {
         let link = notice.link.as_deref();
         match self {
             Self::Slack => {
-                let text = in_code_block(&escaped(&notice.text(CHARS_MAX)));
                 let link = link.map_or_else(String::new, |link| format!("<{}>", escaped(link)));
-                json!({"text": text + &link, "unfurl_links": false})
+                let text = within(CHARS_MAX, notice, |text| in_code_block(&escaped(text)) + &link);
+                json!({"text": text, "unfurl_links": false})
             }
             Self::GoogleChat | Self::Mattermost => {
-                let text = in_code_block(&without_angles(&notice.text(CHARS_MAX)));
-                json!({"text": text + link.unwrap_or_default()})
-            }
-            Self::Discord => {
                 let link = link.unwrap_or_default();
-                let around = in_code_block("").len() + link.len();
-                let text = notice.text(DISCORD_CHARS_MAX.saturating_sub(around));
-                json!({
-                    "content": in_code_block(&text) + link,
-                    "allowed_mentions": {"parse": []},
-                    "flags": SUPPRESS_EMBEDS,
-                })
+                json!({"text": within(CHARS_MAX, notice, |text| in_code_block(&without_angles(text)) + link)})
             }
+            Self::Discord => json!({
+                "content": within(DISCORD_CHARS_MAX, notice, |text| in_code_block(text) + link.unwrap_or_default()),
+                "allowed_mentions": {"parse": []},
+                "flags": SUPPRESS_EMBEDS,
+            }),
             Self::Teams => {
                 let actions = link.map(|link| json!({"type": "Action.OpenUrl", "title": "Show details", "url": link}));
                 let card = json!({
@@ -107,6 +98,19 @@ impl ChatKind {
                 })
             }
         }
+    }
+}
+
+/// Shortens a notice until it has at most `chars_max` UTF-16 code units in the form in which it is sent.
+fn within(chars_max: usize, notice: &Notice, formatted: impl Fn(&str) -> String) -> String {
+    let mut room = chars_max;
+    loop {
+        let message = formatted(&notice.text(room));
+        let chars = message.encode_utf16().count();
+        if chars <= chars_max || room == 0 {
+            return message;
+        }
+        room = room * chars_max / chars;
     }
 }
 
@@ -144,18 +148,21 @@ fn card_line(line: &str) -> Value {
 
 /// The incoming webhook of a chat.
 pub(crate) struct Chat {
-    url: Url,
+    pub(crate) url: Url,
     pub(crate) kind: ChatKind,
     http: Client,
 }
 
 impl Chat {
     pub(crate) fn new(url: &Url, kind: Option<ChatKind>, private: bool) -> Result<Self, OutboundError> {
-        Ok(Self {
-            url: url.clone(),
-            kind: kind.unwrap_or_else(|| ChatKind::of(url)),
-            http: outbound::client(url, private)?,
-        })
+        let (mut url, recognised) = (url.clone(), ChatKind::of(url));
+        let mut kind = kind.unwrap_or(recognised);
+        // Discord takes Slack's format at this address, but that format cannot turn off mentions.
+        if let (ChatKind::Discord, Some(path)) = (recognised, url.path().strip_suffix("/slack").map(str::to_owned)) {
+            url.set_path(&path);
+            kind = recognised;
+        }
+        Ok(Self { http: outbound::client(&url, private)?, url, kind })
     }
 
     /// Sends a notice, and returns the chat service's answer.
@@ -170,7 +177,7 @@ impl Chat {
         if status.is_success() {
             Ok(reply)
         } else {
-            Err(DeliveryError { reason: format!("the chat answers {reply}"), retry_after })
+            Err(DeliveryError { retry_after, ..DeliveryError::because(format!("the chat answers {reply}")) })
         }
     }
 }
@@ -192,7 +199,6 @@ mod tests {
             ("https://prod-1.westus.logic.azure.com:443/workflows/1/x", ChatKind::Teams),
             ("https://default5c.61.environment.api.powerplatform.com/powerautomate/x", ChatKind::Teams),
             ("https://discord.com/api/webhooks/1/x", ChatKind::Discord),
-            ("https://discord.com/api/webhooks/1/x/slack", ChatKind::Slack),
             ("https://chat.googleapis.com/v1/spaces/A/messages?key=x", ChatKind::GoogleChat),
             ("https://chat.example.org/hooks/x", ChatKind::Mattermost),
             ("https://notdiscord.com/hooks/x", ChatKind::Mattermost),
@@ -239,15 +245,34 @@ mod tests {
     }
 
     #[test]
-    fn a_long_text_is_shortened_to_leave_room_for_the_commands() {
-        for kind in [ChatKind::Discord, ChatKind::Slack, ChatKind::Teams] {
-            let long = "wide \u{1f600} words\n".repeat(2_000) + &"x".repeat(9_000);
-            let body = kind.body(&notice(&long));
-            assert!(body.to_string().contains("approve prop_7"), "{body}");
-            assert!(body.to_string().len() < 28_000, "{kind:?}");
-            if kind == ChatKind::Discord {
-                let content = body["content"].as_str().unwrap();
-                assert!(content.encode_utf16().count() <= DISCORD_CHARS_MAX, "{content}");
+    fn discord_gets_its_own_format_at_its_address_for_slack() {
+        // An error means that another test has already installed the provider.
+        drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
+        let url = "https://discord.com/api/webhooks/1/x/slack?thread_id=2".parse().unwrap();
+        for kind in [None, Some(ChatKind::Slack)] {
+            let chat = Chat::new(&url, kind, false).unwrap();
+            assert_eq!(
+                (chat.kind, chat.url.as_str()),
+                (ChatKind::Discord, "https://discord.com/api/webhooks/1/x?thread_id=2")
+            );
+        }
+    }
+
+    #[test]
+    fn a_message_keeps_the_limit_of_its_service_and_its_commands() {
+        for line in
+            ["wide \u{1f600} words\n", "a && b <c> ", &("&".repeat(400) + "\n"), &("\u{5c71}".repeat(99) + "\n")]
+        {
+            for (kind, field, chars_max) in [
+                (ChatKind::Discord, "content", 2_000),
+                (ChatKind::Slack, "text", 4_000),
+                (ChatKind::GoogleChat, "text", 4_000),
+                (ChatKind::Mattermost, "text", 4_000),
+                (ChatKind::Teams, "type", 7),
+            ] {
+                let body = kind.body(&notice(&line.repeat(2_000)));
+                assert!(body.to_string().contains("approve prop_7") && body.to_string().len() < 28_000, "{body}");
+                assert!(body[field].as_str().unwrap().encode_utf16().count() <= chars_max, "{body}");
             }
         }
     }

@@ -5,8 +5,6 @@
 
 mod inbox;
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::comments::{self, RecentComment};
@@ -17,7 +15,7 @@ use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use tokio::sync::mpsc;
 
-use crate::approvers::Address;
+use crate::addresses::{Address, AddressBook};
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
@@ -64,7 +62,7 @@ pub(crate) async fn forward_comments(
 }
 
 pub(crate) struct CommentNotifier {
-    addresses: BTreeMap<String, Vec<Arc<Address>>>,
+    addresses: AddressBook,
     cluster: NotifyingCluster,
     inbox: CommentInbox,
     retries: Retries,
@@ -77,7 +75,7 @@ impl CommentNotifier {
         task: WatchedTask,
     ) -> Result<Self, NotifyError> {
         Ok(Self {
-            addresses: Address::by_agent(config)?,
+            addresses: Address::book(config, config.people())?,
             cluster,
             inbox: CommentInbox::open(config.dir.join("comments.json"))?,
             retries: Retries::new(task),

@@ -29,7 +29,8 @@ pub struct NotifyConfig {
     #[serde(default)]
     pub(crate) webhook: Vec<Webhook>,
     /// The settings for sending mail.
-    pub(crate) mail: Option<Mail>,
+    #[serde(default, deserialize_with = "mailer")]
+    mail: Option<Arc<Mailer>>,
     /// People who are notified when an approval waits for them.
     #[serde(default)]
     pub(crate) approver: Vec<Approver>,
@@ -95,14 +96,17 @@ pub(crate) struct Webhook {
     pub(crate) private: bool,
 }
 
-/// The settings for sending mail.
-#[derive(Debug, Deserialize)]
+#[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Mail {
+struct Mail {
     /// The server, like `smtps://user:password@mail.example.org`.
-    pub(crate) server: String,
-    /// The sender.
-    pub(crate) from: Mailbox,
+    server: String,
+    from: Mailbox,
+}
+
+fn mailer<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Arc<Mailer>>, D::Error> {
+    let Mail { server, from } = Mail::deserialize(deserializer)?;
+    Ok(Some(Arc::new(Mailer::new(&server, &from).map_err(de::Error::custom)?)))
 }
 
 /// A person who approves, and how to reach them.
@@ -148,24 +152,24 @@ impl NotifyConfig {
         Ok(config)
     }
 
-    fn parse(text: &str) -> Result<Self, String> {
-        let config: Self = toml::from_str(text).map_err(|error| {
-            let (line, reason) = aegis_config::explain_toml_error(text, &error);
-            format!("line {}: {reason}", line.unwrap_or(1))
-        })?;
-        if let Some(mail) = &config.mail {
-            Mailer::new(&mail.server, &mail.from)?;
-        }
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        let config: Self = aegis_config::read_toml(text).map_err(|fault| fault.to_string())?;
         let mut names = BTreeSet::new();
         for webhook in &config.webhook {
             if !names.insert(&webhook.name) {
                 return Err(format!("two webhooks are called {}", webhook.name));
             }
+            if webhook.events.is_empty() && webhook.verdicts.is_empty() {
+                return Err(format!("the webhook {} has neither `events` nor `verdicts`", webhook.name));
+            }
         }
-        for approver in config.approver.iter().chain(&config.voter) {
+        for approver in config.people() {
             let agent = &approver.agent;
             if approver.mail.is_none() && approver.chat.is_none() {
                 return Err(format!("{agent} has neither `mail` nor `chat`"));
+            }
+            if approver.chat.is_none() && approver.chat_kind.is_some() {
+                return Err(format!("{agent} has a `chat_kind`, but no `chat`"));
             }
             if approver.mail.is_some() && config.mail.is_none() {
                 return Err(format!("{agent} has a `mail` address, but there is no [mail] with a server"));
@@ -192,11 +196,24 @@ impl NotifyConfig {
         self.members.is_some()
     }
 
-    /// The client that sends mail, if a mail server is configured.
-    pub(crate) fn mailer(&self) -> Result<Option<Arc<Mailer>>, NotifyError> {
-        let mail = self.mail.as_ref();
-        let mailer = mail.map(|mail| Mailer::new(&mail.server, &mail.from).map(Arc::new));
-        mailer.transpose().map_err(NotifyError::MailServer)
+    /// The entries of voters and approvers.
+    pub(crate) fn people(&self) -> impl Iterator<Item = &Approver> {
+        self.voter.iter().chain(&self.approver)
+    }
+
+    pub(crate) const fn mailer(&self) -> Option<&Arc<Mailer>> {
+        self.mail.as_ref()
+    }
+
+    /// Describes the settings that have no effect.
+    pub fn unused_settings(&self) -> impl Iterator<Item = &'static str> {
+        let is_mail_used = self.mails_members() || self.people().any(|person| person.mail.is_some());
+        let is_reminding = self.mails_members() || !self.voter.is_empty();
+        let mail =
+            (self.mail.is_some() && !is_mail_used).then_some("[mail] has no effect, since nobody has a `mail` address");
+        let reminders = (self.reminders.before.is_some() && !is_reminding)
+            .then_some("[reminders] has no effect, since it is only for a [[voter]] and for [members]");
+        mail.into_iter().chain(reminders)
     }
 
     /// The webhook of this name.
@@ -219,10 +236,18 @@ mod tests {
         let example = manual.split("```").find_map(|part| part.strip_prefix("toml\n"));
         let config = NotifyConfig::parse(example.unwrap()).unwrap();
         assert_eq!((config.webhook.len(), config.approver.len()), (2, 2));
-        assert_eq!(config.voter.len(), 1);
+        assert_eq!((config.voter.len(), config.unused_settings().count()), (1, 0));
         assert_eq!(config.reminders.before(), SignedDuration::from_hours(12));
         assert_eq!(Reminders::default().before(), SignedDuration::from_hours(24));
         assert_eq!(config.webhook[1].events, Kind::all());
+    }
+
+    #[test]
+    fn a_section_that_serves_nobody_is_named() {
+        let text = "[[approver]]\nagent = 'ann'\nchat = 'https://a.org'\n[reminders]\nbefore = '1h'\n\
+                    [mail]\nserver = 'smtp://a.org'\nfrom = 'aegis@a.org'";
+        let unused = Vec::from_iter(NotifyConfig::parse(text).unwrap().unused_settings());
+        assert!(unused[0].starts_with("[mail] has no") && unused[1].starts_with("[reminders] has no"), "{unused:?}");
     }
 
     #[test]
@@ -230,14 +255,17 @@ mod tests {
         let hook = "[[webhook]]\nname = \"ci\"\nurl = ";
         for (text, reason) in [
             (String::new(), "names no receiver"),
-            (format!("{hook}\"ftp://ci\""), "line 3: the URL must begin with"),
+            (format!("{hook}\"ftp://ci\""), "line 3: `webhook[0].url`: the URL must begin with"),
             (
                 format!("{hook}\"http://ci\"\nevents = [\"vote\"]"),
-                "line 4: unknown variant `vote`, expected one of `proposal.created`",
+                "line 4: `webhook[0].events[0]`: unknown variant `vote`, expected one of `proposal.created`",
             ),
             (format!("{hook}\"http://ci\"\n{hook}\"http://ci\""), "two webhooks are called ci"),
             ("[[approver]]\nagent = \"ann\"".to_owned(), "neither `mail` nor `chat`"),
             ("[[approver]]\nagent = \"ann\"\nmail = \"ann@example.org\"".to_owned(), "there is no [mail]"),
+            ("[webhook]\nname = 'ci'\nurl = 'http://ci/s3cret'".to_owned(), "line 1: `webhook`: write `[[webhook]]`"),
+            (format!("{hook}'http://ci'\nevents = []"), "neither `events` nor `verdicts`"),
+            ("[[voter]]\nagent = 'ann'\nmail = 'a@b.org'\nchat_kind = 'slack'".to_owned(), "but no `chat`"),
             ("[members]\nregistrar = \"r\"".to_owned(), "needs a [mail]"),
             ("[mail]\nserver = \"s3cret".to_owned(), "line 2: "),
             ("[mail]\nserver\u{a0}= \"s3cret\"".to_owned(), "line 2: column 7 has a no-break space"),
@@ -245,7 +273,7 @@ mod tests {
             ("[mail]\nserver = \"smtps://a:s3cret#1@b.org\"\nfrom = \"a@b.org\"".to_owned(), "write # as %23"),
             (
                 "[[approver]]\nagent = \"ann\"\nchat = \"https://a.org\"\nchat_kind = \"irc\"".to_owned(),
-                "line 4: unknown variant `irc`, expected one of `slack`, `teams`",
+                "line 4: `approver[0].chat_kind`: unknown variant `irc`, expected one of `slack`, `teams`",
             ),
         ] {
             let refusal = NotifyConfig::parse(&text).err().unwrap();

@@ -33,10 +33,7 @@ impl EndedRequest {
                 Err(ClientError::Refused(problem)) if problem.status == 404 => Ok(Self::Approved),
                 Err(error) => Err(error),
             },
-            _ => {
-                let status = client.proposal(id).await?.status.known();
-                Ok(Self::Without(ApprovalEnding::of(approval, status)))
-            }
+            _ => Ok(Self::Without(approval.why_not_given())),
         }
     }
 

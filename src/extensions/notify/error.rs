@@ -17,8 +17,6 @@ use crate::outbound::OutboundError;
 pub enum NotifyError {
     #[error("{}: {reason}", path.display())]
     Config { path: PathBuf, reason: String },
-    #[error("{0}")]
-    MailServer(String),
     #[error("the configuration has no webhook {name}")]
     UnknownWebhook { name: Name, known: Vec<Name> },
     #[error("webhook {name}")]

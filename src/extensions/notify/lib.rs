@@ -5,6 +5,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+mod addresses;
 mod approvers;
 mod chat;
 mod cluster;
@@ -15,9 +16,9 @@ mod ending;
 mod error;
 mod events;
 mod mail;
-mod mail_refusals;
 mod members;
 mod message;
+mod names;
 mod new_keys;
 mod notes;
 mod notice;

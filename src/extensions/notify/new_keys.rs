@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use aegis_answers::events::EventDetails;
 use aegis_answers::{plain, quoted};
@@ -16,7 +15,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinSet;
 
-use crate::approvers::Address;
+use crate::addresses::{Address, AddressBook};
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
@@ -65,7 +64,7 @@ struct KeyMessages {
 }
 
 pub(crate) struct KeyNotifier {
-    addresses: BTreeMap<String, Vec<Arc<Address>>>,
+    addresses: AddressBook,
     cluster: NotifyingCluster,
     file: PathBuf,
     messages: KeyMessages,
@@ -83,7 +82,7 @@ impl KeyNotifier {
         let file = config.dir.join("keys.json");
         let messages: Option<KeyMessages> = state::read_json(&file)?;
         Ok(Self {
-            addresses: Address::by_agent(config)?,
+            addresses: Address::book(config, config.people())?,
             cluster,
             file,
             messages: messages.unwrap_or_default(),

@@ -17,6 +17,7 @@ use crate::comments::CommentNotifier;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
 use crate::members::MemberNotifier;
+use crate::names::ConfiguredNames;
 use crate::new_keys::KeyNotifier;
 use crate::notes::Notes;
 use crate::reviews::ReportReminder;
@@ -53,6 +54,8 @@ impl<'c> Notifier<'c> {
         let (sender, notes) = mpsc::channel(NOTES_MAX);
         let shared = || (Arc::clone(&client), Notes(sender.clone()));
         let mut tasks = JoinSet::new();
+        let (names, (reader, notes_of_names)) = (ConfiguredNames::of(config), shared());
+        tasks.spawn(async move { names.warn(&reader, &notes_of_names).await });
         for subscription in self.subscriptions {
             let ((client, notes), cluster) = (shared(), cluster.clone());
             let task = health.task(&format!("webhook:{}", subscription.webhook.name));
@@ -74,7 +77,7 @@ impl<'c> Notifier<'c> {
             let (client, notes) = shared();
             tasks.spawn(async move { voters.run(&client, &notes).await });
         }
-        if let (Some(members), Some(mailer)) = (&config.members, config.mailer()?) {
+        if let (Some(members), Some(mailer)) = (&config.members, config.mailer().cloned()) {
             let (client, notes) = shared();
             let members =
                 MemberNotifier::open(config, members, mailer, cluster.clone(), notes, health.task("members"))?;

@@ -16,11 +16,13 @@ pub(crate) struct DeliveryError {
     pub(crate) reason: String,
     /// How long the receiver asks the sender to wait before the next attempt.
     pub(crate) retry_after: Option<Duration>,
+    /// Whether a mail server has refused the recipient, for a wrong address or a full mailbox.
+    pub(crate) is_recipients_fault: bool,
 }
 
 impl DeliveryError {
     pub(crate) fn because(reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), retry_after: None }
+        Self { reason: reason.into(), retry_after: None, is_recipients_fault: false }
     }
 }
 

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use aegis_answers::events::EventDetails;
 use aegis_answers::outcomes::PROPOSALS_MAX;
@@ -17,7 +16,7 @@ use aegis_probes::WatchedTask;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::approvers::Address;
+use crate::addresses::{Address, AddressBook};
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
@@ -40,7 +39,7 @@ struct AwaitedReports {
 }
 
 pub(crate) struct ReportReminder {
-    addresses: BTreeMap<String, Vec<Arc<Address>>>,
+    addresses: AddressBook,
     cluster: NotifyingCluster,
     file: PathBuf,
     reports: AwaitedReports,
@@ -56,7 +55,7 @@ impl ReportReminder {
         let file = config.dir.join("reports.json");
         let reports: Option<AwaitedReports> = state::read_json(&file)?;
         Ok(Self {
-            addresses: Address::by_agent(config)?,
+            addresses: Address::book(config, config.people())?,
             cluster,
             file,
             reports: reports.unwrap_or_default(),

@@ -74,6 +74,8 @@ pub(crate) struct Retries {
 struct FailedMessage {
     /// The number of failures in a row.
     failures: u32,
+    /// How many of them were the fault of the recipient.
+    refusals: u32,
     next_at: Timestamp,
     setback: Option<Setback>,
 }
@@ -102,6 +104,7 @@ impl Retries {
     fn record(&mut self, message: AddressedMessage, error: &DeliveryError, is_reported: bool) -> Duration {
         let failed = self.messages.entry(message).or_default();
         failed.failures = failed.failures.saturating_add(1);
+        failed.refusals = failed.refusals.saturating_add(error.is_recipients_fault.into());
         let pause = pause_for(failed.failures, PAUSES.0, PAUSES.1, error.retry_after);
         failed.next_at = Timestamp::now() + pause;
         self.task.record(&mut failed.setback, is_reported);
@@ -111,9 +114,9 @@ impl Retries {
         pause
     }
 
-    /// How often in a row a message could not be sent.
-    pub(crate) fn failures(&self, message: &AddressedMessage) -> u32 {
-        self.messages.get(message).map_or(0, |failed| failed.failures)
+    /// How often the recipient of a message was refused.
+    pub(crate) fn refusals(&self, message: &AddressedMessage) -> u32 {
+        self.messages.get(message).map_or(0, |failed| failed.refusals)
     }
 
     pub(crate) fn succeed(&mut self, message: &AddressedMessage) {

@@ -1,18 +1,21 @@
 //! Sends one test message to every receiver.
 
+use std::future::ready;
 use std::sync::Arc;
 
+use aegis_client::Client;
 use aegis_crypto::Digest;
 use futures::future::{BoxFuture, join_all};
 use uuid::Uuid;
 
-use crate::approvers::Address;
+use crate::addresses::Address;
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::delivery::DeliveryVerdict;
 use crate::error::NotifyError;
 use crate::mail::Mailer;
 use crate::message::WebhookMessage;
+use crate::names::ConfiguredNames;
 use crate::notice::Notice;
 use crate::webhook::WebhookSubscription;
 
@@ -38,17 +41,17 @@ async fn to_webhook(subscription: WebhookSubscription, message: &WebhookMessage)
     }
 }
 
-async fn to_person(address: Address, notice: &Notice) -> ReceiverAnswer {
+async fn to_person(address: Arc<Address>, notice: &Notice) -> ReceiverAnswer {
     let id = Digest::of(Uuid::new_v4());
     let sent = address.send(notice, &id, None).await;
     sent.map_err(|error| error.to_string())
 }
 
 /// Members get no test message, so this only connects and logs in.
-async fn to_mail_server(mailer: Arc<Mailer>) -> ReceiverAnswer {
-    let connection = mailer.connect().await.map_err(|error| error.to_string())?;
-    connection.close().await;
-    Ok("connected; no mail was sent".to_owned())
+async fn to_mail_server(mailer: &Mailer) -> ReceiverAnswer {
+    let connected = mailer.queue.connect().await;
+    mailer.queue.hang_up().await;
+    connected.map(|()| "connected; no mail was sent".to_owned()).map_err(|error| error.to_string())
 }
 
 fn name_of(address: &Address) -> String {
@@ -58,8 +61,9 @@ fn name_of(address: &Address) -> String {
     }
 }
 
-/// Tries all receivers at the same time, so a silent one does not delay the others.
-pub async fn try_receivers(config: &NotifyConfig, cluster: &NotifyingCluster) -> Result<Vec<TrialAnswer>, NotifyError> {
+/// Tries all receivers at the same time. An agent or a space that the cluster lacks counts as a receiver that refuses.
+pub async fn try_receivers(config: &NotifyConfig, client: &Client) -> Result<Vec<TrialAnswer>, NotifyError> {
+    let cluster = &NotifyingCluster::of(&client.status().await?.value);
     let message = WebhookMessage::test(cluster).map_err(NotifyError::Event)?;
     let notice = Notice::test(cluster);
     let (mut names, mut trials) = (Vec::new(), Vec::<SendTrial<'_>>::new());
@@ -67,14 +71,17 @@ pub async fn try_receivers(config: &NotifyConfig, cluster: &NotifyingCluster) ->
         names.push(format!("webhook {}", subscription.webhook.name));
         trials.push(Box::pin(to_webhook(subscription, &message)));
     }
-    let mailer = config.mailer()?;
-    for approver in config.approver.iter().chain(&config.voter) {
-        for address in Address::all_of(approver, mailer.as_ref())? {
-            names.push(format!("{}: {}", approver.agent, name_of(&address)));
+    for (receiver, reason) in ConfiguredNames::of(config).unknown(client).await? {
+        names.push(receiver);
+        trials.push(Box::pin(ready(Err(reason))));
+    }
+    for (agent, addresses) in Address::book(config, config.people())? {
+        for address in addresses {
+            names.push(format!("{agent}: {}", name_of(&address)));
             trials.push(Box::pin(to_person(address, &notice)));
         }
     }
-    if let Some(mailer) = mailer.filter(|_| config.mails_members()) {
+    if let Some(mailer) = config.mailer().filter(|_| config.mails_members()) {
         names.push("members: mail server".to_owned());
         trials.push(Box::pin(to_mail_server(mailer)));
     }

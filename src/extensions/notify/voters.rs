@@ -1,7 +1,7 @@
 //! Reminds people to vote, once before the end of each round.
 //!
 //! If a secret vote is repeated, they are told at once. People who have voted or delegated their vote are not reminded. Each message is sent in its own task, so a slow
-//! server delays nobody else.
+//! chat delays nobody else.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -24,7 +24,7 @@ use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use tokio::task::JoinSet;
 
-use crate::approvers::Address;
+use crate::addresses::Address;
 use crate::cluster::NotifyingCluster;
 use crate::config::NotifyConfig;
 use crate::error::NotifyError;
@@ -136,13 +136,10 @@ impl VoteReminder {
     ) -> Result<Self, NotifyError> {
         let file = config.dir.join("votes.json");
         let reminded: Option<SentReminders> = state::read_json(&file)?;
-        let mailer = config.mailer()?;
-        let addresses = config.voter.iter().map(|voter| {
-            let found = Address::all_of(voter, mailer.as_ref())?.into_iter();
-            Ok((voter.agent.clone(), found.map(Arc::new).collect()))
-        });
+        let mut book = Address::book(config, &config.voter)?;
+        let addresses = config.voter.iter().filter_map(|it| Some((it.agent.clone(), book.remove(it.agent.as_str())?)));
         Ok(Self {
-            addresses: addresses.collect::<Result<_, NotifyError>>()?,
+            addresses: addresses.collect(),
             before: config.reminders.before(),
             cluster,
             file,

@@ -5,7 +5,6 @@
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
-use aegis_client::answering::read_ending;
 use aegis_crypto::Digest;
 use aegis_explain::approval::ApprovalEnding;
 use aegis_ledger::query::ApprovalStatus;
@@ -115,7 +114,7 @@ impl GuardedCall<'_> {
                 let answer = self.turn().await.and_then(|mut memory| memory.answer_for(self.began));
                 answer.map_or_else(|| used_by_another(id), CallStep::Answer)
             }
-            _ => ended(&approval, read_ending(client, &approval).await?),
+            _ => ended(&approval),
         })
     }
 
@@ -153,10 +152,9 @@ impl GuardedCall<'_> {
                         return Ok(CallStep::Answer(Ok(failed(doubt))));
                     }
                     _ => {
-                        let ending = read_ending(&self.agent.client, &approval).await?;
                         let is_recent = last.closed_at.is_none_or(|at| Timestamp::now() < at + REFUSAL_HOLDS);
-                        if matches!(ending, ApprovalEnding::Refused) && is_recent {
-                            return Ok(ended(&approval, ending));
+                        if approval.why_not_given() == ApprovalEnding::Refused && is_recent {
+                            return Ok(ended(&approval));
                         }
                     }
                 }
@@ -238,10 +236,10 @@ impl GuardedCall<'_> {
     }
 }
 
-fn ended(approval: &ApprovalDetails, ending: ApprovalEnding) -> CallStep {
+fn ended(approval: &ApprovalDetails) -> CallStep {
     let said = json!({UNTRUSTED: {"refused_by": approval.refused_by, "reasons": approval.reasons}});
     let id = approval.approval_id;
-    not_run(match ending {
+    not_run(match approval.why_not_given() {
         ApprovalEnding::Refused => format!("{id} was refused. Do not try another way. {said}"),
         ending => format!("{id} is {}. Call again to ask again.", ending.as_str()),
     })

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use aegis_client::{Client, ClientError, home};
 use aegis_crypto::Digest;
 use aegis_crypto::json::{digits, parse_inexactly};
-use aegis_ledger::{AgentId, Name};
+use aegis_ledger::{AgentId, Name, Principal};
 use aegis_mcp::Tool;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -97,7 +98,7 @@ pub(crate) enum CallApprovers {
 impl ProxyPolicy {
     /// Paths are relative to `folder`, and the server runs there.
     pub fn parse(text: &str, folder: &Path) -> Result<Self, ProxyError> {
-        let file: PolicyFile = toml::from_str(text).map_err(denied)?;
+        let file: PolicyFile = aegis_config::read_toml(text).map_err(denied)?;
         let address = match (file.command, file.url) {
             (Some(command), None) if file.token_file.is_none() => ServerAddress::program(command, folder, file.env)?,
             (None, Some(url)) if file.env.is_empty() => {
@@ -138,6 +139,29 @@ impl ProxyPolicy {
         let rule = rule.filter(|rule| rule.definition.is_none_or(|pinned| pinned == definition(tool)));
         let is_mistyped = self.tools.get(&*tool.name).is_some_and(|rule| rule.unknown_secret(tool).is_some());
         rule.filter(|_| !is_mistyped).map_or(&ToolAccess::Denied, |rule| &rule.access)
+    }
+
+    /// Says which of the policy's approvers and rules the cluster lacks.
+    pub async fn unknown_names(&self, client: &Client, agent: &AgentId) -> Result<Vec<String>, ClientError> {
+        let (mut agents, mut rules) = (BTreeSet::new(), BTreeSet::new());
+        for rule in self.tools.values().chain(&self.others) {
+            match &rule.access {
+                ToolAccess::Guarded(CallTerms { approvers: CallApprovers::Named { of, .. }, .. }) => agents.extend(of),
+                ToolAccess::Guarded(CallTerms { approvers: CallApprovers::Rule(name), .. }) => rules.extend([name]),
+                ToolAccess::Allowed | ToolAccess::Denied => {}
+            }
+        }
+        let mut unknown = Vec::new();
+        for id in agents {
+            unknown.extend(home::why_absent(client, id).await?);
+        }
+        for name in rules {
+            match client.approval_rule(name, Some(&Principal::Agent(agent.clone()))).await {
+                Err(ClientError::Refused(problem)) => unknown.push(problem.detail),
+                found => drop(found?),
+            }
+        }
+        Ok(unknown)
     }
 
     /// Names the tools of the policy that the server lacks or has changed.
@@ -197,7 +221,7 @@ impl ToolRule {
 }
 
 impl ToolEntry {
-    fn into_rule(self) -> Result<ToolRule, &'static str> {
+    fn into_rule(self) -> Result<ToolRule, String> {
         let named = u32::try_from(BTreeSet::from_iter(&self.of).len()).unwrap_or(u32::MAX);
         let is_plain = self.need.is_none() && self.within_s.is_none() && self.secret.is_empty();
         let pointer = |name: String| {
@@ -214,14 +238,11 @@ impl ToolEntry {
             (Some(true), None, _) if named == 0 && is_plain => ToolAccess::Allowed,
             (Some(false), None, _) if named == 0 && is_plain => ToolAccess::Denied,
             (None, Some(rule), 0) if named == 0 => guarded(CallApprovers::Rule(rule)),
-            (None, None, need) if (1..=named).contains(&need) && named as usize == self.of.len() => {
-                guarded(CallApprovers::Named { of: self.of, need })
-            }
-            _ => {
-                return Err(
-                    "give either `allow`, or a `rule`, or different approvers under `of` and at most as many as `need`",
-                );
-            }
+            (None, None, _) if named as usize != self.of.len() => return Err("`of` names an approver twice".to_owned()),
+            (None, None, need) if need > named => return Err(format!("`need` is {need}, but `of` names {named}")),
+            (None, None, 0) if named > 0 => return Err("`need` must be at least 1".to_owned()),
+            (None, None, need) if named > 0 => guarded(CallApprovers::Named { of: self.of, need }),
+            _ => return Err("give either `allow` alone, or a `rule`, or approvers under `of` with `need`".to_owned()),
         };
         Ok(ToolRule { access, definition: self.definition })
     }
@@ -305,11 +326,14 @@ mod tests {
     #[test]
     fn a_doubtful_policy_is_refused() {
         for (rest, expected) in [
-            ("command = ['x']\n[tools.a]\nalow = true", "unknown field `alow`"),
+            ("command = ['x']\n[tools.a]\nalow = true", "line 4: `tools.a.alow`: unknown key"),
             ("command = ['x']\n[tools.a]", "[tools.a]: give either"),
             ("command = ['x']\n[tools.a]\nallow = true\nrule = 'files'", "give either"),
-            ("command = ['x']\n[tools.a]\nof = ['ann']\nneed = 0", "give either"),
-            ("command = ['x']\n[tools.a]\nof = ['ann', 'ann']\nneed = 1", "give either"),
+            ("command = ['x']\n[tools.a]\nof = ['ann']\nneed = 0", "`need` must be at least 1"),
+            ("command = ['x']\n[tools.a]\nof = ['ann', 'ben']\nneed = 3", "`need` is 3, but `of` names 2"),
+            ("command\u{a0}= ['x']", "line 2: column 8 has a no-break space"),
+            ("command = [“x”]", "column 12 has a typographic quotation mark"),
+            ("command = ['x']\n[tools.a]\nof = ['ann', 'ann']\nneed = 1", "names an approver twice"),
             ("command = ['x', '--header', 'Authorization: Bearer hunter2']", "seems to contain a password"),
             ("command = ['x']\nothers = { allow = true }", "cannot allow"),
             ("command = ['x', '--password=hunter2']", "seems to contain a password"),

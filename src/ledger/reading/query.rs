@@ -57,8 +57,8 @@ use crate::tables::{
     last_number,
 };
 use crate::types::{
-    AgentId, AgentNo, CountingSettings, ErasureNo, LogIndex, OptionId, Ordinal, Outcome, Ppb, Principal, ProposalNo,
-    ProposalType, SafeguardEdition, Status, TokenNo, VoteId, without_salt,
+    AgentId, AgentNo, CountingSettings, ErasureNo, LedgerTime, LogIndex, OptionId, Ordinal, Outcome, Ppb, Principal,
+    ProposalNo, ProposalType, SafeguardEdition, Status, TokenNo, VoteId, without_salt,
 };
 use rows::Rows;
 
@@ -77,7 +77,7 @@ pub use crate::tiers::demands::demands;
 pub use crate::tiers::{earlier_amount, tiers};
 pub use crate::verdicts::heads::{HeadTask, head_tasks};
 pub use approval_rules::{approval_rule, approval_rules, approvers_under, overriders_of, overrides, space_of_event};
-pub use approvals::{ApprovalStatus, ApprovalView, approval};
+pub use approvals::{ApprovalEnding, ApprovalStatus, ApprovalView, approval};
 pub use certified::{
     certificate, certified_digest, certified_from, committee, committee_certificate, epoch_of, first_to_certify,
     first_uncertified, founded_since, has_certificate, is_certified, newest_certified, newest_committee, omissions,
@@ -388,6 +388,12 @@ pub struct ProposalFilter {
     pub author: Option<Principal>,
     /// The proposal is an approval, and this agent was asked for it and has not refused it.
     pub approver: Option<AgentId>,
+    /// The proposal is an approval that was not given for this reason.
+    pub ending: Option<ApprovalEnding>,
+    /// The proposal was submitted at this time or later.
+    pub since: Option<LedgerTime>,
+    /// The proposal was submitted before this time.
+    pub until: Option<LedgerTime>,
 }
 
 impl ProposalFilter {
@@ -396,6 +402,8 @@ impl ProposalFilter {
             && (self.outcome.is_none() || self.outcome == record.closed.as_ref().map(|it| it.outcome))
             && self.kind.is_none_or(|kind| kind == record.kind)
             && self.author.as_ref().is_none_or(|author| *author == record.author)
+            && self.since.is_none_or(|since| since <= record.created_at)
+            && self.until.is_none_or(|until| record.created_at < until)
     }
 
     /// Returns the proposal if it matches.
@@ -405,14 +413,14 @@ impl ProposalFilter {
         record: Option<ProposalRecord>,
     ) -> Result<Option<ProposalRecord>, ArchiveError> {
         let record = record.filter(|record| self.matches(record));
-        let (Some(approver), Some(found)) = (&self.approver, &record) else {
+        let Some(found) = record.as_ref().filter(|_| self.approver.is_some() || self.ending.is_some()) else {
             return Ok(record);
         };
-        let asked = approval(archive, found.no)?.is_some_and(|approval| {
-            let mut approvers = approval.approved_by.iter().chain(&approval.awaits);
-            approvers.any(|id| id == approver)
+        let matches = approval(archive, found.no)?.is_some_and(|approval| {
+            self.approver.as_ref().is_none_or(|id| approval.approved_by.contains(id) || approval.awaits.contains(id))
+                && (self.ending.is_none() || self.ending == approval.ending())
         });
-        Ok(record.filter(|_| asked))
+        Ok(record.filter(|_| matches))
     }
 }
 

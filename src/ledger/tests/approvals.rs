@@ -54,6 +54,12 @@ fn a_request_closes_when_it_has_or_cannot_get_enough_approvals() {
             world.tick_at(world.now + INCLUSION_GRACE_MS + 1);
             assert_eq!(world.status(no), Status::Rejected, "{said:?}");
         }
+        let ending = match expected {
+            Status::Voting => Some(query::ApprovalEnding::TooLate),
+            Status::Rejected => Some(query::ApprovalEnding::Refused),
+            _ => None,
+        };
+        assert_eq!(query::approval(&world.tables, no).unwrap().unwrap().ending(), ending, "{said:?}");
         let counted = query::recount(&world.tables, &world.genesis, no).unwrap();
         let outcome = counted.unwrap().unwrap().outcome();
         let is_approved = expected == Status::Implementation;

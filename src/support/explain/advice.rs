@@ -13,6 +13,7 @@ use serde_json::Value;
 use serde_json::value::RawValue;
 
 use crate::action::{named, word};
+use crate::approval::ApprovalEnding;
 use crate::approval::folded;
 use crate::sentence::name_list;
 use crate::words::status_name;
@@ -215,6 +216,12 @@ pub fn fate(precedent: &Precedent) -> Text {
     let status = precedent.status.known();
     let is_carried_out = matches!(status, Some(Status::Executed | Status::Monitoring | Status::Closed));
     let mut parts = vec![match status {
+        _ if let Some(ending) = precedent.ending.as_ref().and_then(|ending| ending.known()) => match ending {
+            ApprovalEnding::Refused => t!("advice-refused"),
+            ApprovalEnding::TooLate => status_name(&Status::Expired.into()),
+            ApprovalEnding::Withdrawn => t!("advice-withdrawn"),
+            ApprovalEnding::Void => t!("advice-void"),
+        },
         _ if is_carried_out => t!("advice-approved"),
         Some(Status::Implementation | Status::Appealed) => t!("advice-approved"),
         Some(Status::Draft | Status::Review | Status::Voting) => t!("advice-not-decided-yet"),

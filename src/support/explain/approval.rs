@@ -17,7 +17,8 @@ use serde_json::{Map, Value};
 use crate::action::{VALUE_WIDTH_MIN, WIDTH, command_line, end_of_line, for_terminal, name_width, parse_fields, width};
 use crate::signing::SubjectWords;
 use crate::time::{left, local};
-pub use ending::ApprovalEnding;
+pub use aegis_ledger::query::ApprovalEnding;
+pub use ending::describe_ending;
 
 /// The headings of a command, and of another action.
 const HEADINGS: [&str; 2] = ["this command will run:", "the requested action:"];

@@ -4,10 +4,10 @@ use std::path::Path;
 use std::process::Output;
 
 use aegis_testkit::secret;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::support::ballot::BallotTerms;
-use crate::support::cluster::{Cluster, aegis};
+use crate::support::cluster::{Cluster, aegis, eventually};
 use crate::support::files::write_secret;
 
 /// Starts a cluster with three agents, whose keys are in files.
@@ -161,4 +161,114 @@ async fn in_a_space_the_ids_of_its_agents_are_short() {
     let unknown = cluster.cli(&["agent", "show", "bea"]);
     assert_eq!(unknown.status.code(), Some(3), "{}", output_text(&unknown));
     in_board(&["agent", "remove", "bea"]);
+}
+
+fn saved(cluster: &Cluster, content: &Value) -> String {
+    let file = cluster.dir.path().join("saved.json");
+    std::fs::write(&file, format!("{content:#}")).unwrap();
+    file.display().to_string()
+}
+
+fn json_of(cluster: &Cluster, words: &[&str]) -> Value {
+    serde_json::from_str(&cluster.cli_ok(&[&["-o", "json"], words].concat())).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_short_proposal_file_is_completed_and_its_refusal_names_the_cause() {
+    let cluster = with_voters().await;
+    let propose = |content: Value, words: &[&str]| {
+        let output = cluster.cli(&[&["propose", "--file", &saved(&cluster, &content)], words].concat());
+        (output.status.success(), output_text(&output))
+    };
+    for (field, value, cause) in [
+        ("metadata", json!({"aegis": {"treshold": 0.9}}), "treshold"),
+        ("metadata", json!({"aegis": {"threshold": 90}}), "threshold"),
+        ("electorate", json!(["a1", "a9"]), "a9"),
+        ("qorum", json!(1), "line 3 column"),
+    ] {
+        let (is_accepted, said) = propose(json!({"open": true, field: value, "title": "Lunch"}), &[]);
+        assert!(!is_accepted && said.contains(cause) && !said.contains("missing field"), "{said}");
+    }
+    for words in [&[][..], &["--print"], &["--agent", "a1", "--key", &key(&cluster, 1)]] {
+        let (is_accepted, said) = propose(json!({"title": "Lunch"}), words);
+        assert!(is_accepted, "{said}");
+    }
+    let (_, said) = propose(json!({"title": "Lunch", "metadata": {"threshold": 0.9}}), &["--quiet"]);
+    assert!(said.contains("`metadata.threshold` has no effect"), "{said}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_installed_policy_says_which_categories_use_it() {
+    let cluster = with_voters().await;
+    let mut policy = json_of(&cluster, &["policy", "show", "standard"]);
+    policy["name"] = json!("council");
+    let file = saved(&cluster, &policy);
+    let said = output_text(&cluster.cli(&["policy", "install", &file]));
+    assert!(
+        said.contains("installed council; no category uses it") && said.contains("add --category standard"),
+        "{said}"
+    );
+    let said = output_text(&cluster.cli(&["policy", "install", &file, "--category", "standard"]));
+    assert_eq!(said, "installed council, for standard\n");
+
+    policy["name"] = json!("senate");
+    let file = saved(&cluster, &json!({"title": "Senate", "type": "policy_update", "content": {"policy": policy}}));
+    let said = output_text(&cluster.cli(&["propose", "--file", &file]));
+    assert!(said.contains("standard does not use senate"), "{said}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_search_that_was_cut_says_so_and_can_be_continued() {
+    let cluster = Cluster::start(1).await;
+    cluster.register(1, 30).await;
+    let ids = [(); 3].map(|()| propose(&cluster, &[]));
+    let search = ["search", "tea", "--in", "titles", "--limit", "2"];
+    let first = json_of(&cluster, &search);
+    let cursor = first["next_cursor"].as_str().unwrap();
+    assert!(output_text(&cluster.cli(&search)).contains(&format!("--cursor {cursor}")));
+    let rest = json_of(&cluster, &[&search[..], &["--cursor", cursor]].concat());
+    let hits = [&first, &rest].map(|page| page["hits"].as_array().unwrap()).into_iter().flatten();
+    assert!(hits.map(|hit| hit["proposal_id"].as_str().unwrap()).eq(ids.iter().rev()), "{first} {rest}");
+    assert_eq!(rest["next_cursor"], Value::Null);
+    for (word, is_cut) in [("a", true), ("a17", false)] {
+        assert_eq!(json_of(&cluster, &["search", word, "--in", "agents"])["agents_truncated"], is_cut);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_auditor_lists_who_approved_what_and_when() {
+    let cluster = with_voters().await;
+    for seconds in [600, 600, 1] {
+        let request = json!({
+            "type": "approval", "title": "Deploy", "electorate": ["a1"], "quorum": "1/1", "voting_period_s": seconds,
+            "content": {"requester": "administrator", "run_sha256": "0".repeat(64), "action": {"deploy": "4f2a"}},
+        });
+        cluster.cli_ok(&["propose", "--file", &saved(&cluster, &request)]);
+    }
+    cluster.cli_ok(&["approval", "approve", "prop_1", "--yes", "--agent", "a1", "--key", &key(&cluster, 1)]);
+    cluster.cli_ok(&["proposal", "execute", "prop_1"]);
+    cluster.cli_ok(&["proposal", "cancel", "prop_2"]);
+    let expired = eventually("the last request has expired", || async {
+        cluster.get(1, "/approvals?status=expired").await.1["approvals"].as_array().unwrap().first().cloned()
+    })
+    .await;
+    let all = json_of(&cluster, &["approval", "--all"])["approvals"].take();
+    assert_eq!(
+        [&all[0]["ending"], &all[1]["ending"], &all[2]["ending"]],
+        [&json!("expired"), &json!("withdrawn"), &Value::Null]
+    );
+    let times = ["requested_at", "decided_at", "used_at"]
+        .map(|name| all[2][name].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
+    assert!(times[0] < times[1] && times[1] < times[2] && expired == all[0], "{all}");
+
+    let second = all[1]["requested_at"].as_str().unwrap();
+    let rows =
+        |option| Vec::from_iter(cluster.cli_ok(&["approval", option, second]).lines().skip(1).map(str::to_owned));
+    let (earlier, later) = (rows("--until"), rows("--since"));
+    assert!(earlier.len() == 1 && earlier[0].contains("used") && earlier[0].contains(" a1 "), "{earlier:?}");
+    assert!(later.len() == 2 && later[0].contains("expired") && later[1].contains("withdrawn"), "{later:?}");
+    let next =
+        cluster.cli_ok(&["propose", "--quiet", "--file", &cluster.dir.path().join("saved.json").display().to_string()]);
+    let advice = cluster.cli_ok(&["proposal", "advice", next.trim()]);
+    assert!(advice.contains(": expired") && advice.contains(": withdrawn"), "{advice}");
 }

@@ -674,6 +674,7 @@ async fn a_failing_receiver_does_not_delay_the_others() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_test_message_shows_every_receivers_answer() {
     let told = NotifySetup::new(1, PEOPLE).await;
+    told.cluster.register(1, 2).await;
     let answers = told.aegis(&["test"]);
     for (receiver, answer) in [
         ("webhook all", "yes       204 No Content"),
@@ -694,4 +695,17 @@ async fn a_test_message_shows_every_receivers_answer() {
         answers["receivers"][2],
         json!({"receiver": "a2: chat (Slack)", "taken": false, "answer": "the chat answers 403 Forbidden: no_service"})
     );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_agent_or_a_space_that_the_cluster_lacks_is_named() {
+    let more = format!("verdicts = [\"default\", \"shopp\"]\n{}", PEOPLE.replace("\"a2\"", "\"A2\""));
+    let told = NotifySetup::new(1, &more).await;
+    told.cluster.register(1, 2).await;
+    told.noted("warning: A2: there is no agent A2").await;
+    let output = told.command(&["test", "-o", "json"]).output().unwrap();
+    assert_eq!(output.status.code(), Some(5));
+    let answers: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let refused = answers["receivers"].as_array().unwrap().iter().filter(|it| it["taken"] == false);
+    assert_eq!(Vec::from_iter(refused.map(|it| &it["receiver"])), ["A2", "verdicts of shopp"]);
 }

@@ -9,12 +9,15 @@ mod sybil;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
-use aegis_answers::analysis::{ComparedVoters, LatenessFigures, OfAgent, TurnoutFigures, VoterClusters, VoterSample};
-use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_answers::analysis::{
+    self, ComparedVoters, LatenessFigures, OfAgent, TurnoutFigures, VoterClusters, VoterSample,
+};
+use aegis_client::{Client, NodeAnswer};
 use aegis_ledger::{AgentId, Ppb};
 use clap::{Args, Subcommand};
 
 use crate::connection::context::Context;
+use crate::connection::whole_list::WholeList;
 use crate::extensions::analyser;
 use crate::terminal::console::{bar, plain};
 use crate::terminal::failure::Failure;
@@ -165,52 +168,51 @@ async fn note_deleted_ballots(context: &mut Context<'_>, client: &Client) -> Res
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, what: &VoterAnalysis, count: usize) -> Result<(), Failure> {
-    if context.wants_json() {
-        return context.console.json_answer(&what.ask(client, count).await?);
-    }
-    let text = match what {
-        VoterAnalysis::Summary(compared) => client.analysis_summary(compared.over(count)).await?.value.text,
-        VoterAnalysis::Participation => participation(client.participation_of_agents(count).await?).to_string(),
-        VoterAnalysis::Timeliness => timeliness(&client.timeliness_of_agents(count).await?).to_string(),
+    let figures = |answer: NodeAnswer| Ok::<_, Failure>((lines("", &answer.read()?).join("\n"), answer));
+    let (text, answer) = match what {
+        VoterAnalysis::Participation => {
+            let list = WholeList::read(client, &analysis::PARTICIPATION.target().with("proposals", count)).await?;
+            return context.console.show(&list, participation(list.items().collect()));
+        }
+        VoterAnalysis::Timeliness => {
+            let list = WholeList::read(client, &analysis::TIMELINESS.target().with("proposals", count)).await?;
+            return context.console.show(&list, timeliness(list.items()));
+        }
+        VoterAnalysis::Agreement(compared) if context.wants_json() => {
+            return context
+                .console
+                .json(&WholeList::read(client, &compared.over(count).target(analysis::AGREEMENT)).await?);
+        }
         VoterAnalysis::Agreement(compared) => {
             let found = client.voter_clusters(compared.over(count), 2).await?;
             let picture = picture(client, compared.over(count), &found).await?;
-            with_sample(picture, found.sample, sample::describe)
+            (with_sample(picture, found.sample, sample::describe), found.raw)
+        }
+        VoterAnalysis::Summary(compared) => {
+            let summary = client.analysis_summary(compared.over(count)).await?;
+            (summary.value.text, summary.raw)
         }
         VoterAnalysis::Blocs { compared, threshold } => {
             let found = client.blocs(compared.over(count), threshold).await?;
-            with_sample(groups(&found.blocs), found.sample, sample::of_blocs)
+            (with_sample(groups(&found.blocs), found.sample, sample::of_blocs), found.raw)
         }
         VoterAnalysis::Clusters { compared, groups: number } => {
             let found = client.voter_clusters(compared.over(count), *number).await?;
-            let picture = picture(client, compared.over(count), &found).await?;
-            let table = groups(&found.clusters);
-            with_sample(format!("{table}\n\n{picture}"), found.sample, sample::of_groups)
+            let picture = if context.wants_json() {
+                String::new()
+            } else {
+                picture(client, compared.over(count), &found).await?
+            };
+            (
+                with_sample(format!("{}\n\n{picture}", groups(&found.clusters)), found.sample, sample::of_groups),
+                found.raw,
+            )
         }
-        VoterAnalysis::Conflicts | VoterAnalysis::Deadlocks(_) | VoterAnalysis::Health => {
-            let figures = what.ask(client, count).await?.read()?;
-            lines("", &figures).join("\n")
-        }
+        VoterAnalysis::Conflicts => figures(client.conflicts(count).await?.raw)?,
+        VoterAnalysis::Deadlocks(compared) => figures(client.deadlocks(compared.over(count)).await?.raw)?,
+        VoterAnalysis::Health => figures(client.network_health().await?.raw)?,
     };
-    context.console.line(text);
-    Ok(())
-}
-
-impl VoterAnalysis {
-    /// Returns the node's answer, or its first page, as the node has sent it.
-    async fn ask(&self, client: &Client, count: usize) -> Result<NodeAnswer, ClientError> {
-        Ok(match self {
-            Self::Summary(compared) => client.analysis_summary(compared.over(count)).await?.raw,
-            Self::Agreement(compared) => client.agreement(compared.over(count), None).await?.raw,
-            Self::Deadlocks(compared) => client.deadlocks(compared.over(count)).await?.raw,
-            Self::Blocs { compared, threshold } => client.blocs(compared.over(count), threshold).await?.raw,
-            Self::Clusters { compared, groups } => client.voter_clusters(compared.over(count), *groups).await?.raw,
-            Self::Participation => client.participation(count).await?.raw,
-            Self::Timeliness => client.timeliness(count).await?.raw,
-            Self::Conflicts => client.conflicts(count).await?.raw,
-            Self::Health => client.network_health().await?.raw,
-        })
-    }
+    context.console.show_answer(&answer, text)
 }
 
 /// Appends a note about the sample, if only a sample was compared.
@@ -221,17 +223,17 @@ fn with_sample(found: impl Display, sample: Option<VoterSample>, words: impl FnO
     }
 }
 
-fn participation(mut agents: Vec<OfAgent<TurnoutFigures>>) -> TextTable {
+fn participation(mut agents: Vec<&OfAgent<TurnoutFigures>>) -> TextTable {
     agents.sort_by_key(|agent| std::cmp::Reverse(agent.figures.answered));
     let mut table = TextTable::new(&["AGENT", "VOTED", ">BALLOTS", ">OF"]);
-    for OfAgent { agent_id, figures } in &agents {
+    for OfAgent { agent_id, figures } in agents {
         let voted = bar(figures.answered, figures.asked, BAR_CHARS);
         table.row(&[agent_id, &voted, &figures.answered, &figures.asked]);
     }
     table
 }
 
-fn timeliness(agents: &[OfAgent<LatenessFigures>]) -> TextTable {
+fn timeliness<'a>(agents: impl Iterator<Item = &'a OfAgent<LatenessFigures>>) -> TextTable {
     let mut table = TextTable::new(&["AGENT", "OF THE VOTING PERIOD", ">MEDIAN", ">BALLOTS"]);
     for OfAgent { agent_id, figures } in agents {
         let Ppb(median) = figures.median.0;

@@ -20,8 +20,8 @@ impl From<GateError> for Failure {
     fn from(error: GateError) -> Self {
         let (exit, advice) = match error {
             GateError::Client(error) => return error.into(),
-            GateError::NotGiven(ending, approval) => {
-                return failure_of(ending, &approval).advise("the command did not run");
+            GateError::NotGiven(approval) => {
+                return failure_of(&approval).advise("the command did not run");
             }
             GateError::MayNotOverride { ref rule, .. } => {
                 let advice = format!("`aegis approval rules {rule}` shows who may");

@@ -102,7 +102,14 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         allows_public: args.allow_public,
         accepts_fewer_nodes: args.nodes.accept_fewer_nodes,
     };
-    check_at_start(context, agent.check()).await?;
+    let mut unknown = Vec::new();
+    let check = async {
+        agent.check().await?;
+        unknown = policy.unknown_names(&agent.client, &agent.id).await?;
+        Ok::<_, Failure>(())
+    };
+    check_at_start(context, check).await?;
+    unknown.iter().for_each(|reason| context.console.warn(format_args!("the policy: {}", plain(reason))));
     let server = GuardedServer {
         policy,
         agent,

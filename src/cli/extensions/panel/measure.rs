@@ -53,9 +53,11 @@ enum Rule {
     /// The truth is given after every so many questions, or never.
     Panel(Option<usize>),
     DawidSkene,
+    /// The real voter who is right most often decides alone.
+    BestVoter,
 }
 
-const RULES: [(Rule, &str); 7] = [
+const RULES: [(Rule, &str); 8] = [
     (Rule::Majority, "simple_majority"),
     (Rule::Confidence(false), "confidence_weighted"),
     (Rule::Confidence(true), "confidence_weighted, told each truth"),
@@ -63,6 +65,7 @@ const RULES: [(Rule, &str); 7] = [
     (Rule::Panel(Some(5)), "panel, told every fifth truth"),
     (Rule::Panel(Some(1)), "panel, told each truth"),
     (Rule::DawidSkene, "Dawid and Skene, in hindsight"),
+    (Rule::BestVoter, "the best voter, in hindsight"),
 ];
 
 pub(super) fn run(context: &mut Context<'_>, args: &MeasureArgs) -> Result<(), Failure> {
@@ -75,7 +78,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &MeasureArgs) -> Result<(), F
         return Err(Failure::say(Exit::Failed, format_args!("{name} has only {voters} voters; use a smaller --size")));
     }
     if !table.ignored.is_empty() {
-        context.console.note(format_args!("these columns have no answers: {}", plain(&table.ignored.join(", "))));
+        context
+            .console
+            .note(format_args!("these columns are not counted as voters: {}", plain(&table.ignored.join(", "))));
     }
     let planted = Planted::ALL.iter().filter(|_| args.plant > 0).map(|(kind, name)| (Some((*kind, args.plant)), *name));
     let cases = Vec::from_iter([(None, "alone")].into_iter().chain(planted));
@@ -91,7 +96,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &MeasureArgs) -> Result<(), F
         rules.push(json!({"rule": name, "percent_right": Map::from_iter(by_case)}));
     }
     context.console.show(
-        &json!({"questions": questions, "voters": voters, "rules": rules}),
+        &json!({"questions": questions, "voters": voters, "ignored_columns": table.ignored, "rules": rules}),
         format_args!("{questions} questions, {voters} voters. Right decisions, in percent:\n\n{shown}"),
     )
 }
@@ -124,6 +129,12 @@ impl Rule {
     ) -> Vec<Option<bool>> {
         let (kind, agents) = planted.map_or((Planted::Wrong, 0), |(kind, agents)| (kind, usize::from(agents)));
         let (mut trial, told_every) = match self {
+            Self::BestVoter => {
+                let right = |answers: &&&Vec<Option<bool>>| {
+                    answers.iter().zip(truths).filter(|(it, truth)| **it == Some(**truth)).count()
+                };
+                return panel.iter().max_by_key(right).map(|answers| answers.to_vec()).unwrap_or_default();
+            }
             Self::Majority | Self::DawidSkene => (None, None),
             Self::Confidence(is_told) => {
                 (Some(Trial::of_confidence(panel.len() + agents, is_told)), is_told.then_some(1))
@@ -190,6 +201,15 @@ mod tests {
             let (panel, majority) = (percent(Rule::Panel(Some(1)), planted), percent(Rule::Majority, planted));
             assert!(panel > majority + 4.0, "{planted:?}: {panel} and {majority}");
         }
+    }
+
+    #[test]
+    fn the_best_voter_is_right_most_often_and_a_missing_answer_is_wrong() {
+        let (yes, no) = (Some(true), Some(false));
+        let voters = vec![vec![yes, None, None, None], vec![yes, no, yes, yes], vec![no, no, no, no]];
+        let table = AnswerTable { truths: vec![true, false, true, false], voters, ignored: Vec::new() };
+        let percent = Panels { size: None, count: 1, seed: 1 }.percent_right(&table, Rule::BestVoter, None);
+        assert_eq!(format!("{percent:.1}"), "75.0");
     }
 
     #[test]

@@ -11,7 +11,7 @@ use clap::Subcommand;
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::operator::agent::with_marked_names;
+use crate::operator::agent::NamedAgents;
 use crate::terminal::failure::Failure;
 use crate::terminal::runtime::block_on;
 use crate::terminal::table::TextTable;
@@ -39,12 +39,13 @@ async fn show(context: &mut Context<'_>) -> Result<(), Failure> {
     };
     let mut table = TextTable::new(&["AGENT", ">RIGHT", ">WRONG", ">POWER", "NAME"]);
     let mut agents = Vec::new();
-    for agent in with_marked_names(&context.client()?, votes).await? {
-        let record = agent.record.unwrap_or_default();
+    let all = NamedAgents::read(&context.client()?).await?;
+    for agent in all.agents.items().filter(|agent| votes(agent)) {
+        let (record, name) = (agent.record.clone().unwrap_or_default(), all.name_of(agent));
         let Ppb(power) = record.power.0;
         let rounded = Ppb((power + 500_000) / 1_000_000 * 1_000_000);
-        table.row(&[&agent.agent_id, &record.right, &record.wrong, &rounded, &agent.name]);
-        agents.push(json!({"agent_id": agent.agent_id, "record": record}));
+        table.row(&[&agent.agent_id, &record.right, &record.wrong, &rounded, &name]);
+        agents.push(json!({"agent_id": agent.agent_id, "name": agent.name, "record": record}));
     }
     context.console.show(&json!({"agents": agents}), table)
 }

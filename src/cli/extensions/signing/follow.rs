@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use aegis_answers::proposals::Proposal;
 use aegis_client::Client;
-use aegis_explain::approval::{ApprovalEnding, standing, with_reasons};
+use aegis_explain::approval::{standing, with_reasons};
 use aegis_explain::time::local;
 use aegis_ledger::{ProposalNo, ProposalType, Status, Step};
 use jiff::Timestamp;
@@ -101,7 +101,7 @@ impl Follower<'_> {
             Some(Status::Rejected | Status::NoQuorum | Status::NoConsensus | Status::Expired | Status::Cancelled) => {
                 if is_approval {
                     let approval = self.client.approval(id).await?;
-                    return Err(failure_of(ApprovalEnding::of(&approval, status), &approval));
+                    return Err(failure_of(&approval));
                 }
                 let exit = match status {
                     Some(Status::Rejected | Status::NoConsensus) => Exit::NotApproved,

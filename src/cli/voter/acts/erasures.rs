@@ -5,7 +5,8 @@ use aegis_answers::spaces::Space;
 use aegis_explain::time::local;
 use aegis_ledger::{DEFAULT_SPACE, ErasureNo, SpaceId, Status};
 
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
@@ -94,23 +95,20 @@ fn remains(receipt: &ErasureReceipt) -> Vec<String> {
 
 pub(crate) async fn list(context: &mut Context<'_>) -> Result<(), Failure> {
     let client = &context.client()?;
-    if context.wants_json() {
-        return show_list(context, client, &erasures::LIST.target().largest_pages()).await;
-    }
+    let list = WholeList::read(client, &erasures::LIST.target().largest_pages()).await?;
     let mut table = TextTable::new(&["ID", "TEXTS OF", "STATE", "ERASED", "GROUND", "ORDERED BY"]);
     let spaces = client.spaces().await?;
-    for erasure in client.erasures(None).await? {
+    for erasure in list.items() {
         table.row(&[
             &erasure.erasure_id,
-            &subject(&erasure, &spaces),
-            &state(&erasure),
+            &subject(erasure, &spaces),
+            &state(erasure),
             &erasure.texts,
             &erasure.ground,
             &erasure.ordered_by,
         ]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }
 
 pub(crate) async fn show(context: &mut Context<'_>, no: ErasureNo) -> Result<(), Failure> {

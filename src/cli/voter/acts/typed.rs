@@ -19,7 +19,7 @@ use crate::terminal::failure::Failure;
 use crate::terminal::jwk::parse_jwk;
 use crate::terminal::options::parse_days;
 use crate::terminal::thumbprint;
-use crate::voter::policy_file;
+use crate::voter::policy_file::{self, ListedCategories};
 
 /// The command of each act.
 const COMMANDS: &[(&str, &str)] = &[
@@ -98,10 +98,16 @@ pub(crate) struct TypedAct {
 }
 
 impl TypedAct {
-    pub(super) fn act(&self) -> Result<Act, Failure> {
+    /// Also returns what a policy's file says beside the policy.
+    pub(super) fn act(&self) -> Result<(Act, Option<ListedCategories>), Failure> {
+        let mut listed = None;
         let said = self.said.iter().map(|(argument, said)| {
             let json = match argument.form {
-                Form::Policy => json!(policy_file::read(said.as_ref())?).to_string(),
+                Form::Policy => {
+                    let (policy, categories) = policy_file::read(said.as_ref())?;
+                    listed = Some(categories);
+                    json!(policy).to_string()
+                }
                 _ => said.clone(),
             };
             Ok(format!("{}:{json}", json!(argument.name)))
@@ -109,7 +115,7 @@ impl TypedAct {
         let said = said.collect::<Result<Vec<_>, Failure>>()?.join(",");
         let document = format!("{{{}:{{{said}}}}}", json!(self.act.name));
         let limits = JsonLimits { bytes: document.len(), ..JsonLimits::default() };
-        from_slice_strict(document.as_bytes(), limits).map_err(Failure::failed)
+        Ok((from_slice_strict(document.as_bytes(), limits).map_err(Failure::failed)?, listed))
     }
 }
 
@@ -329,7 +335,7 @@ mod tests {
         let words = ["aegis"].into_iter().chain(typed.split(' '));
         let line = crate::line::read(words.map(Into::into).collect()).map_err(|error| error.to_string())?;
         let CliCommand::Act(typed) = line.command else { panic!("{typed} is no act") };
-        Ok(typed.act().map_err(|error| error.to_string())?.document())
+        Ok(typed.act().map_err(|error| error.to_string())?.0.document())
     }
 
     #[test]

@@ -9,8 +9,9 @@ use aegis_files::secret;
 use aegis_gate::KeptOverride;
 use clap::Args;
 
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
@@ -34,13 +35,10 @@ pub(super) async fn record(context: &mut Context<'_>, client: &Client, args: &Re
 }
 
 pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    if context.wants_json() {
-        return show_list(context, client, &OVERRIDES.target().largest_pages()).await;
-    }
+    let list = WholeList::read(client, &OVERRIDES.target().largest_pages()).await?;
     let mut table = TextTable::new(&["SIGNED", "BY", "RULE", "REASON"]);
-    for one in client.overrides().await? {
+    for one in list.items() {
         table.row(&[&local(one.signed_at.timestamp()), &one.agent_id, &one.rule, &one.reason]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }

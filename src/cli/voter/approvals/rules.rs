@@ -7,7 +7,8 @@ use aegis_explain::time::local;
 use aegis_ledger::Name;
 use clap::Args;
 
-use crate::connection::context::{Context, show_list};
+use crate::connection::context::Context;
+use crate::connection::whole_list::WholeList;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
@@ -25,17 +26,14 @@ pub(super) async fn run(context: &mut Context<'_>, client: &Client, args: &Rules
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
-    if context.wants_json() {
-        return show_list(context, client, &approval_rules::LIST.target().largest_pages()).await;
-    }
-    let rules = client.approval_rules().await?;
-    if rules.is_empty() {
+    let list = WholeList::read(client, &approval_rules::LIST.target().largest_pages()).await?;
+    if list.is_empty() {
         context.console.note("no approval rules are set; to set one, see: aegis approval set-rule --help");
-        return Ok(());
+        return context.console.json(&list);
     }
     let mut table =
         TextTable::new(&["RULE", "VERSION", "MUST APPROVE", "VETO", "MAY OVERRIDE", "SPACE REQUIRES RULES"]);
-    for rule in rules {
+    for rule in list.items() {
         let [veto, required] = [rule.veto, rule.space_requires_rules].map(|is_set| if is_set { "yes" } else { "no" });
         let overriders = match rule.overriders.as_slice() {
             [] => "nobody".to_owned(),
@@ -44,8 +42,7 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
         let needed = format!("{} of {}", rule.need, listed(&rule.groups));
         table.row(&[&rule.rule, &rule.version, &needed, &veto, &overriders, &required]);
     }
-    context.console.line(table);
-    Ok(())
+    context.console.show(&list, table)
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, rule: &Name) -> Result<(), Failure> {

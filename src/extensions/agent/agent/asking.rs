@@ -3,7 +3,6 @@
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{exact_json, rounded_number};
 use aegis_client::ApprovalRequest;
-use aegis_client::answering::read_ending;
 use aegis_crypto::Digest;
 use aegis_gate::{RequiredApprovals, use_up};
 use aegis_ledger::query::ApprovalStatus;
@@ -84,11 +83,7 @@ impl ModelAgent {
         let digest = Digest::of(&document);
         let approval = self.client.approval(id).await?;
         if approval.status != ApprovalStatus::Approved {
-            let status = if approval.status == ApprovalStatus::Refused {
-                read_ending(&self.client, &approval).await?.as_str().to_owned()
-            } else {
-                approval.status.to_string()
-            };
+            let status = approval.result();
             return Err(wrong(format!("{id} is {status}; do not carry out its action")));
         }
         let trust = self.trust.begin(&self.client).await?;

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use aegis_answers::approvals::ApprovalDetails;
-use aegis_client::answering::read_ending;
 use aegis_client::encryption::CommitteeSource;
 use aegis_client::follow::{self, EventFollower};
 use aegis_client::trusted;
@@ -49,7 +48,7 @@ impl ModelAgent {
             answer["approved"] = json!(is_approved && certified.is_none_or(|it| it == Outcome::Approved));
             answer["used"] = json!(approval.status == ApprovalStatus::Used);
             if approval.status == ApprovalStatus::Refused {
-                answer["ending"] = json!(read_ending(&self.client, &approval).await?.as_str());
+                answer["ending"] = json!(approval.result());
             }
             answer["results"] = self.client.results(&awaited.id).await?.raw.read()?;
             return Ok(answer);

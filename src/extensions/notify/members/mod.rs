@@ -87,10 +87,6 @@ impl MemberNotifier {
 
     /// Sends mail until the process ends.
     pub(crate) async fn run(mut self, client: &Client) -> Result<(), NotifyError> {
-        if !self.folder.is_prepared() {
-            let note = "members get no mail yet: no registrar has run in the folder that [members] names";
-            self.post.notes.say(note.to_owned()).await?;
-        }
         if self.post.cluster.page("").is_none() {
             let note = "mails to members have no links to their votes: set `api.public_url` on the nodes, and restart";
             self.post.notes.say(note.to_owned()).await?;

@@ -11,13 +11,12 @@ use super::letters::{LetterWriter, MemberLetter};
 use super::records::{DailyCounts, MemberRecords};
 use crate::cluster::NotifyingCluster;
 use crate::error::NotifyError;
-use crate::mail::{MailConnection, Mailer};
-use crate::mail_refusals::RefusalCause;
+use crate::mail::Mailer;
 use crate::notes::Notes;
 use crate::outbound::DeliveryError;
 use crate::schedule::{AddressedMessage, Retries};
 
-/// The most people who are considered in one turn. Servers also limit the mails of one connection.
+/// The most people who are considered in one turn.
 pub(super) const TURN_MAX: usize = 100;
 /// The most warnings that a member gets in a day.
 const WARNINGS_A_DAY: u32 = 5;
@@ -66,7 +65,6 @@ pub(super) struct Post {
     pub(super) retries: Retries,
     records: MemberRecords,
     counts: DailyCounts,
-    connection: Option<MailConnection>,
 }
 
 impl Post {
@@ -77,15 +75,7 @@ impl Post {
         notes: Notes,
         task: WatchedTask,
     ) -> Result<Self, NotifyError> {
-        Ok(Self {
-            mailer,
-            cluster,
-            notes,
-            retries: Retries::new(task),
-            counts: records.counts()?,
-            records,
-            connection: None,
-        })
+        Ok(Self { mailer, cluster, notes, retries: Retries::new(task), counts: records.counts()?, records })
     }
 
     pub(super) fn writer(&self, folder: &MailFolder) -> Result<LetterWriter, NotifyError> {
@@ -112,18 +102,14 @@ impl Post {
         if *self.count(allowance) >= allowance.mails_a_day() {
             return Ok(Some(now + LIMIT_PAUSE));
         }
-        if self.connection.is_some() {
-            return Ok(None);
-        }
         let connecting = AddressedMessage::default();
         let at = self.retries.at(&connecting);
         if at > now {
             return Ok(Some(at));
         }
-        match self.mailer.connect().await {
-            Ok(connection) => {
+        match self.mailer.queue.connect().await {
+            Ok(()) => {
                 self.retries.succeed(&connecting);
-                self.connection = Some(connection);
                 Ok(None)
             }
             Err(error) => self.fail(connecting, "members", &error).await.map(Some),
@@ -144,8 +130,8 @@ impl Post {
             Ok(()) => PostResult::Sent,
             Err(error)
                 if error.retry_after.is_some()
-                    && RefusalCause::of(&error) == RefusalCause::Recipient
-                    && self.retries.failures(&attempt) + 1 >= REFUSALS_MAX =>
+                    && error.is_recipients_fault
+                    && self.retries.refusals(&attempt) + 1 >= REFUSALS_MAX =>
             {
                 self.notes.say(format!("gave up a mail to {member}: {error}")).await?;
                 PostResult::GivenUp
@@ -170,12 +156,9 @@ impl Post {
         Ok(result)
     }
 
-    async fn hand_over(&mut self, letter: &MemberLetter) -> Result<(), DeliveryError> {
+    async fn hand_over(&self, letter: &MemberLetter) -> Result<(), DeliveryError> {
         let message = letter.message(&self.mailer, &self.cluster.id)?;
-        let mut connection = self.connection.take().expect("`delay` has connected before a mail is sent");
-        connection.send(&message).await?;
-        self.connection = Some(connection);
-        Ok(())
+        self.mailer.queue.send(&message).await.map(drop)
     }
 
     /// Records a failure, and returns the time of the next attempt.
@@ -186,7 +169,7 @@ impl Post {
         error: &DeliveryError,
     ) -> Result<Timestamp, NotifyError> {
         // Members enter their own addresses, so a wrong one must not raise an alert.
-        let pause = if RefusalCause::of(error) == RefusalCause::Recipient {
+        let pause = if error.is_recipients_fault {
             self.retries.fail_unreported(attempt, error)
         } else {
             self.retries.fail(attempt, error)
@@ -197,10 +180,7 @@ impl Post {
         Ok(Timestamp::now() + pause)
     }
 
-    /// Closes the connection, if there is one.
-    pub(super) async fn hang_up(&mut self) {
-        if let Some(connection) = self.connection.take() {
-            connection.close().await;
-        }
+    pub(super) async fn hang_up(&self) {
+        self.mailer.queue.hang_up().await;
     }
 }

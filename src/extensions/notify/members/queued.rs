@@ -113,18 +113,22 @@ mod tests {
     use super::*;
     use crate::cluster::tests::cluster;
     use crate::mail::Mailer;
-    use crate::mail::tests::{Behaviour, server};
+    use crate::mail::tests::{Behaviour, server, server_for};
     use crate::members::records::MemberRecords;
     use crate::notes::Notes;
+
+    fn post_to(port: u16, dir: &Path) -> (Post, mpsc::Receiver<String>) {
+        let from = "aegis@example.org".parse().unwrap();
+        let mailer = Arc::new(Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap());
+        let (notes, unread) = mpsc::channel(16);
+        let records = MemberRecords::open(dir).unwrap();
+        (Post::new(mailer, cluster("prod"), records, Notes(notes), WatchedTask::default()).unwrap(), unread)
+    }
 
     /// Takes one turn like a notifier that has just started. Returns the lines that the server has received.
     async fn session(dir: &Path, behaviour: Behaviour) -> Vec<String> {
         let (port, received) = server(behaviour).await;
-        let from = "aegis@example.org".parse().unwrap();
-        let mailer = Arc::new(Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap());
-        let (notes, _unread) = mpsc::channel(16);
-        let records = MemberRecords::open(dir).unwrap();
-        let mut post = Post::new(mailer, cluster("prod"), records, Notes(notes), WatchedTask::default()).unwrap();
+        let (mut post, _unread) = post_to(port, dir);
         let folder = MailFolder::of_registrar(dir);
         send(&folder, &folder.space(None), &mut post).await.unwrap();
         received.await.unwrap()
@@ -167,6 +171,26 @@ mod tests {
         enter(&folder, "Ann+again@example.org");
         assert_eq!(turn(dir.path(), Behaviour::Takes).await, [""; 0]);
         assert_eq!(folder.space(None).outbox().names().unwrap(), []);
+    }
+
+    #[tokio::test]
+    async fn only_a_refused_recipient_is_given_up_and_leaves_the_notifier_healthy() {
+        for (behaviour, is_given_up) in [(Behaviour::Refuses, true), (Behaviour::HasAFullMailbox, false)] {
+            let dir = tempfile::tempdir().unwrap();
+            let (folder, member) = (enabled(dir.path(), 9), "ann".parse::<AgentId>().unwrap());
+            let (port, _received) = server_for(3, behaviour).await;
+            let (mut post, _unread) = post_to(port, dir.path());
+            let address = "ann@example.org".parse().unwrap();
+            let to = LetterRecipient { member: member.clone(), address, language: Language::ENGLISH };
+            let purpose = MailPurpose::Warning(MailWarning::KeyAdded);
+            let mail = QueuedMail { member: member.clone(), until: i64::MAX, purpose, language: Language::ENGLISH };
+            let letter = post.writer(&folder).unwrap().queued(&mail, &to);
+            for attempt in 1..=3 {
+                let result = post.send(Default::default(), &Allowance::Warnings(&member), &letter).await.unwrap();
+                assert_eq!(result == PostResult::GivenUp, is_given_up && attempt == 3, "{behaviour:?}");
+                assert_eq!(post.retries.task.behind().is_none(), is_given_up, "{behaviour:?}");
+            }
+        }
     }
 
     #[tokio::test]

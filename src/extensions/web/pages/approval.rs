@@ -174,7 +174,7 @@ fn state(approval: &ApprovalDetails, proposal: &Proposal) -> (StateMark, Text) {
         Some(ApprovalStatus::Approved) => StateMark::good(t!("approval-approved-not-used-yet")),
         Some(ApprovalStatus::Used) => StateMark::good(t!("approval-approved-used")),
         Some(ApprovalStatus::Refused) | None => {
-            let (words, why) = match ApprovalEnding::of(approval, proposal.status.known()) {
+            let (words, why) = match approval.why_not_given() {
                 ApprovalEnding::Refused => (t!("approval-refused"), t!("approval-cannot-approved-any-more")),
                 ApprovalEnding::TooLate => (t!("approval-not-approved"), t!("approval-too-few-answered-time")),
                 ApprovalEnding::Withdrawn => (t!("approval-withdrawn"), t!("approval-not-used")),

@@ -47,6 +47,24 @@ impl ApprovalStatus {
     }
 }
 
+aegis_words::words! {
+    /// The reason why an approval was not given.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum ApprovalEnding {
+        /// Too many approvers have refused: the others cannot reach the required number.
+        Refused = "refused",
+        /// Too few approvers have answered before the deadline.
+        #[serde(rename = "expired")]
+        TooLate = "expired",
+        /// The requester or an administrator has withdrawn the approval.
+        Withdrawn = "withdrawn",
+        /// Enough approvers agreed, but the approval was withdrawn, an approver has left, or the committee found that an
+        /// answer was left out of the count.
+        Void = "void",
+    }
+}
+
 /// A request for an approval, with the answers.
 #[derive(Clone, Debug)]
 pub struct ApprovalView {
@@ -88,6 +106,30 @@ impl ApprovalView {
     /// Returns true if the approval was given, and then cancelled before it was used.
     pub fn is_withdrawn(&self) -> bool {
         self.record.status == Status::Cancelled && self.record.implemented_from.is_some()
+    }
+
+    /// Returns `None` unless the status is `Refused`.
+    pub fn ending(&self) -> Option<ApprovalEnding> {
+        let record = &self.record;
+        let are_enough = |agents: usize| u64::try_from(agents).is_ok_and(|agents| agents >= self.need);
+        let could_succeed = match (&self.deleted_ballots, &record.closed, &record.frozen) {
+            (Some(_), Some(closed), Some(frozen)) => closed.at >= frozen.deadline,
+            _ => are_enough(self.approved_by.len().saturating_add(self.awaits.len())),
+        };
+        let is_cancelled = record.status == Status::Cancelled;
+        let ending = if self.is_withdrawn() {
+            ApprovalEnding::Withdrawn
+        } else if are_enough(self.approved_by.len()) {
+            ApprovalEnding::Void
+        } else if is_cancelled && self.refused_by.is_empty() {
+            ApprovalEnding::Withdrawn
+        } else if could_succeed && !is_cancelled {
+            ApprovalEnding::TooLate
+        } else {
+            // A rule can let one refusal cancel a request.
+            ApprovalEnding::Refused
+        };
+        (self.status() == ApprovalStatus::Refused).then_some(ending)
     }
 }
 
