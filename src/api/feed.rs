@@ -103,11 +103,18 @@ impl Feed {
         self.service.backend.event_count()
     }
 
-    /// The page of events that begins at a number. It can contain events that `reader` does not see.
-    pub(crate) async fn page(&self, from: u64, reader: &ReadAccess) -> Result<FeedPage, Problem> {
+    /// The page of events that begins at a number. It can contain events that `reader` does not see, and those of other
+    /// proposals than `only`.
+    pub(crate) async fn page(
+        &self,
+        from: u64,
+        reader: &ReadAccess,
+        only: Option<ProposalNo>,
+    ) -> Result<FeedPage, Problem> {
         let behind = self.event_count().borrow().saturating_sub(from);
-        if !reader.sees_all() && !usize::try_from(behind).is_ok_and(|it| it <= CACHED_EVENTS_MAX) {
-            return self.read(from, reader.clone()).await;
+        let behind = usize::try_from(behind).unwrap_or(usize::MAX);
+        if (only.is_some() && behind > PAGE_EVENTS) || (!reader.sees_all() && behind > CACHED_EVENTS_MAX) {
+            return self.read(from, reader.clone(), only).await;
         }
         let mut cache = self.cache.lock().await;
         let erased = self.service.backend.last_erasure();
@@ -116,7 +123,7 @@ impl Feed {
         }
         if from < cache.first {
             drop(cache);
-            return self.read(from, reader.clone()).await;
+            return self.read(from, reader.clone(), only).await;
         }
         if from < cache.end() {
             let events = cache.page(from);
@@ -126,7 +133,7 @@ impl Feed {
         if from > cache.end() {
             cache.restart(from);
         }
-        let page = self.read(from, ReadAccess::everything()).await?;
+        let page = self.read(from, ReadAccess::everything(), None).await?;
         if let FeedPage::Events(events, next) = &page {
             cache.extend(events);
             // The cache has only events with consecutive numbers, and deleted ones leave gaps.
@@ -137,17 +144,27 @@ impl Feed {
         Ok(page)
     }
 
-    async fn read(&self, from: u64, reader: ReadAccess) -> Result<FeedPage, Problem> {
+    async fn read(&self, from: u64, reader: ReadAccess, only: Option<ProposalNo>) -> Result<FeedPage, Problem> {
         let view = self.service.backend.view(Consistency::Stale).await?;
-        self.service.off_thread(Holder::Node, view, move |archive| Ok(read(archive, &reader, from)?)).await
+        self.service.off_thread(Holder::Node, view, move |archive| Ok(read(archive, &reader, only, from)?)).await
     }
 }
 
-fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPage, ArchiveError> {
-    let (events, next) = match query::events_for(archive, reader, from, PAGE_EVENTS)? {
+fn read(
+    archive: &dyn Archive,
+    reader: &ReadAccess,
+    only: Option<ProposalNo>,
+    from: u64,
+) -> Result<FeedPage, ArchiveError> {
+    let page = match only {
+        Some(no) => query::events_of_proposal(archive, reader, no, from, PAGE_EVENTS)?,
+        None => query::events_for(archive, reader, from, PAGE_EVENTS)?,
+    };
+    let (mut events, next) = match page {
         EventsPage::Gone { oldest } => return Ok(FeedPage::Gone(oldest)),
         EventsPage::Page { events, next } => (events, next),
     };
+    events.retain(|event| only.is_none() || event.kind.proposal() == only);
     let mut rendered = Vec::with_capacity(events.len());
     // The events of a proposal mostly follow each other.
     for run in events.chunk_by(|a, b| a.kind.proposal().is_some_and(|no| b.kind.proposal() == Some(no))) {

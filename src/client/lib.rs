@@ -27,6 +27,7 @@ pub mod outbound;
 mod parameter_proposal;
 mod pause;
 pub mod proposing;
+pub mod read_ahead;
 mod reader;
 pub mod readings;
 mod reporter;

@@ -316,7 +316,7 @@ impl Client {
         Self { stall_timeout, ..self.copy() }
     }
 
-    fn copy(&self) -> Self {
+    pub(crate) fn copy(&self) -> Self {
         Self {
             http: self.http.clone(),
             endpoints: self.endpoints.clone(),
@@ -711,6 +711,14 @@ pub struct AnswerStream {
     pub endpoint: String,
     response: reqwest::Response,
     stall_timeout: Duration,
+}
+
+impl From<NodeAnswer> for AnswerStream {
+    fn from(NodeAnswer { endpoint, body, index }: NodeAnswer) -> Self {
+        let mut response = http::Response::new(body);
+        response.headers_mut().extend(index.map(|index| (HeaderName::from_static("aegis-index"), index.into())));
+        Self { endpoint, response: response.into(), stall_timeout: STALL_TIMEOUT }
+    }
 }
 
 impl AnswerStream {

@@ -84,7 +84,7 @@ impl SeatLedger {
             return Ok(Vec::new());
         }
         let view = self.store.view();
-        let needed = query::joint_keys(&view)?;
+        let needed = query::joint_key_outlines(&view)?;
         let needed = needed.iter().map(|joint_key| &joint_key.id);
         let useless = secrets.disk.useless_key_secrets(needed)?;
         let deleted = secrets.disk.delete(useless);

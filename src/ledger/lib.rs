@@ -188,11 +188,11 @@ pub use tables::record::{
     AgentKey, AgentRecord, AgentSummary, Answered, AnswersRecord, AppealDecision, AppealRecord, Appellant,
     BallotRecord, Chore, ClosedVoting, ClosingRecord, CommitteeChange, CommitteeRecord, CoreRecord, Effect, Elector,
     ElectorRights, ElectorateRecord, EncryptedSum, EventRecord, EvidenceRecord, FoundingRecord, FrozenTerms,
-    GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyRecord, Justification, KeyQueueRecord, KeyStage, NoPower,
-    OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares, ProposalRecord, Record,
-    Report, RequestRecord, RetiredKeyRecord, RoundRecord, Safeguards, SeatRecord, SettingRecord, Stake,
-    SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole, UncertifiedRecord,
-    WaitingRound, key,
+    GivenKeyBallots, HeldKey, INCLUSION_GRACE_MS, JointKeyOutline, JointKeyRecord, Justification, KeyQueueRecord,
+    KeyStage, NoPower, OmissionsRecord, OmittedBallot, OrderSeqRecord, PartialDecryptionsRecord, PreviousShares,
+    ProposalRecord, Record, Report, RequestRecord, RetiredKeyRecord, RoundRecord, Safeguards, SeatRecord,
+    SettingRecord, Stake, SuspiciousPattern, Tally, TimedKey, TokenGrant, TokenHolder, TokenRecord, TokenRole,
+    UncertifiedRecord, WaitingRound, key,
 };
 pub use tables::record::{
     AuthorSignature, Departure, DepartureCause, DepartureRecord, FormerSigningKey, IgnoredDelegations,

@@ -18,7 +18,7 @@ use serde_json::value::RawValue;
 use crate::in_order::{ReceiverStopped, in_order};
 
 /// The size of the read buffer, in bytes.
-const READ_BYTES: usize = 1 << 20;
+const READ_BYTES: usize = 64 << 10;
 /// The field that is read in the second pass.
 const BALLOTS: &str = "ballots";
 const ELECTORATE: &str = "electorate";

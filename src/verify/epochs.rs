@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use aegis_crypto::{Certificate, CertificateError, Committee, CommitteeError, Digest, SeatCount, SeatNo};
+use aegis_crypto::{Certificate, CertificateError, Committee, CommitteeError, Digest, Hasher, SeatCount, SeatNo};
 use aegis_ledger::{CommitteeRecord, Founding, Genesis, Ordinal, SeatName, SeatRecord, Statement, StatementError};
 
 /// The reason why a certificate is not valid for this cluster. In the messages, "it" is the certificate: callers print
@@ -151,6 +151,16 @@ pub struct Epochs {
 }
 
 impl Epochs {
+    /// A digest of the cluster, and of each committee with its closings.
+    pub(crate) fn fingerprint(&self) -> Digest {
+        let mut hasher = Hasher::tagged("aegis/epochs/1").digest(&self.cluster);
+        for known in &self.committees {
+            let range = (known.record(), known.until);
+            hasher = hasher.bytes(&serde_json::to_vec(&range).expect("a committee has only text keys"));
+        }
+        hasher.finish()
+    }
+
     /// Begins with the committee in the genesis document or, without one, with the accepted founding of epoch 1.
     /// Foundings of later epochs are used when all epochs before them are known.
     ///

@@ -1,5 +1,6 @@
 //! Does work on all cores, and passes on the results in the order of the input.
 
+use std::cell::LazyCell;
 use std::collections::VecDeque;
 use std::mem::take;
 use std::num::NonZeroUsize;
@@ -25,8 +26,7 @@ pub(crate) fn in_order<P: Send, R: Send, E, G>(
     mut done_with: impl FnMut(R) -> Result<(), E>,
     give: impl FnOnce(&mut dyn FnMut(P) -> Result<(), ReceiverStopped>) -> G,
 ) -> Result<G, E> {
-    let cores = available_parallelism().map_or(1, NonZeroUsize::get);
-    let under_way_max = cores.saturating_mul(BATCHES);
+    let under_way_max = LazyCell::new(|| available_parallelism().map_or(1, NonZeroUsize::get).saturating_mul(BATCHES));
     let work = &work;
     thread::scope(|scope| {
         let begin = |batch: Vec<P>| scope.spawn(move || batch.into_iter().map(work).collect::<Vec<_>>());
@@ -42,7 +42,7 @@ pub(crate) fn in_order<P: Send, R: Send, E, G>(
             }
             bytes = 0;
             under_way.push_back(begin(take(&mut batch)));
-            if under_way.len() > under_way_max
+            if under_way.len() > *under_way_max
                 && let Some(first) = under_way.pop_front()
             {
                 end(first).map_err(|error| {
@@ -55,8 +55,9 @@ pub(crate) fn in_order<P: Send, R: Send, E, G>(
         if let Some(error) = refused {
             return Err(error);
         }
-        under_way.push_back(begin(batch));
+        let last = Vec::from_iter(batch.into_iter().map(work));
         under_way.into_iter().try_for_each(end)?;
+        last.into_iter().try_for_each(done_with)?;
         Ok(given)
     })
 }

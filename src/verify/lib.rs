@@ -39,6 +39,7 @@ mod fork;
 mod fork_file;
 mod in_order;
 mod issued;
+mod many_bundles;
 mod meeting;
 mod minutes;
 mod minutes_fault;
@@ -66,6 +67,7 @@ pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, Sign
 pub use fork_file::verify_fork;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
+pub use many_bundles::BundleVerifier;
 pub use minutes::ProvenMinutes;
 pub use minutes_fault::MinutesFault;
 pub use recount::anchor::Anchor;

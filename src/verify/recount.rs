@@ -16,6 +16,7 @@ pub(crate) mod rule;
 pub(crate) mod view;
 
 use std::io::{Read, Seek};
+use std::sync::Arc;
 
 use aegis_answers::bundle::Bundle;
 use aegis_ledger::query::ProposalView;
@@ -27,6 +28,7 @@ use crate::decision_file::DecisionFile;
 use crate::epochs::{Decision, Epochs, describe_seats};
 use crate::fault::CheckFault;
 use crate::issued::{self, Pin};
+use crate::many_bundles::VerifierMemory;
 use anchor::Anchor;
 use approvers::Approvers;
 use body_ballots::BodyBallots;
@@ -39,6 +41,7 @@ pub struct BundleFile {
     /// Everything except the ballots.
     head: Bundle,
     reader: BundleReader,
+    memory: Arc<VerifierMemory>,
 }
 
 impl BundleFile {
@@ -49,11 +52,15 @@ impl BundleFile {
     pub fn open(checks: &mut Checks<'_>, source: impl Read + Seek + 'static) -> Result<Self, VerifyError> {
         let mut reader = BundleReader::new(source);
         match reader.head() {
-            Ok(head) => Ok(Self { head, reader }),
+            Ok(head) => Ok(Self { head, reader, memory: Arc::default() }),
             // A source that cannot be read proves nothing about the bundle.
             Err(BundleError::Read(source)) => Err(VerifyError::Unreadable(source)),
             Err(error) => Err(checks.fails("form", error)),
         }
+    }
+
+    pub(crate) fn remembering(self, memory: Arc<VerifierMemory>) -> Self {
+        Self { memory, ..self }
     }
 
     /// Reads the bundle's genesis document, and checks that it belongs to the expected cluster.
@@ -74,7 +81,7 @@ impl BundleFile {
         genesis: &Genesis,
         foundings: Vec<Founding>,
     ) -> Result<ProvenBundle, VerifyError> {
-        let Self { mut head, mut reader } = self;
+        let Self { mut head, mut reader, memory } = self;
         let epochs = check_epochs(checks, &head, genesis, foundings)?;
         let decided = epochs.verify(head.certificate.as_bytes());
         let decision = checks.check("certificate", decided, Decision::signed_by)?;
@@ -85,10 +92,17 @@ impl BundleFile {
         author::check(checks, &head, genesis, &document)?;
         // The count keeps its own copy of the electors, and nothing else needs this one.
         let electorate = std::mem::take(&mut head.electorate);
-        let context = Recounting { head: &head, genesis, document: &document, decision: &decision, epochs: &epochs };
+        let context = Recounting {
+            head: &head,
+            genesis,
+            document: &document,
+            decision: &decision,
+            epochs: &epochs,
+            memory: &memory,
+        };
         let counted = context.count(checks, &mut reader, electorate)?;
         check_successors(checks, genesis, &document, &decision)?;
-        Ok(ProvenBundle { head, epochs, decision, counted })
+        Ok(ProvenBundle { head, epochs, decision, counted, memory })
     }
 }
 
@@ -98,6 +112,7 @@ pub struct ProvenBundle {
     epochs: Epochs,
     decision: Decision,
     counted: RecountResult,
+    memory: Arc<VerifierMemory>,
 }
 
 impl ProvenBundle {
@@ -109,7 +124,7 @@ impl ProvenBundle {
         let (head, statement) = (&self.head, &self.decision.statement);
         entry::check(checks, statement, &self.counted, head)?;
         match (&head.checkpoint, &head.checkpoint_missing) {
-            (Some(published), None) => entry::check_log(checks, &self.epochs, statement, published),
+            (Some(published), None) => entry::check_log(checks, &self.epochs, statement, published, &self.memory),
             (Some(_), Some(_)) => Err(checks.fails("checkpoint", CheckFault::CheckpointNotMissing)),
             (None, why) => {
                 let why = why.as_deref().unwrap_or("no reason given");

@@ -99,7 +99,7 @@ impl EventReader {
 
     /// Returns the wanted events of the next page. The rights are read after the page, so that no event is newer than they.
     pub(super) async fn page(&mut self) -> Result<Vec<Rendered>, Interruption> {
-        let (mut events, next) = match self.edge.feed.page(self.next, &self.read_access).await? {
+        let (mut events, next) = match self.edge.feed.page(self.next, &self.read_access, self.filter.proposal).await? {
             FeedPage::Events(events, next) if next > self.next => (events, next),
             FeedPage::Events(..) => {
                 tracing::warn!(from = self.next, "announced events are missing");

@@ -158,7 +158,7 @@ fn joint_key_counts(
     archive: &dyn Archive,
     committee: &CommitteeRecord,
 ) -> Result<Option<JointKeyCounts>, ArchiveError> {
-    let keys = query::joint_keys(archive)?;
+    let keys = query::joint_key_outlines(archive)?;
     let in_use = keys.iter().filter(|key| matches!(key.stage, KeyStage::Used(_)));
     let everybody = (committee.epoch, committee.seats.len());
     let lacking = keys

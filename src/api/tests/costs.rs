@@ -1,4 +1,4 @@
-//! The rows that a request reads for one space do not depend on what other spaces contain.
+//! The rows that a request reads for one space do not depend on other spaces, nor on the proposals and agents that it does not ask for.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -120,6 +120,83 @@ async fn a_space_does_not_pay_for_the_others() {
     let growing = growing.map(|((name, few), (_, many))| (name.split(' ').next().unwrap(), (few, many)));
     let growing = BTreeMap::from_iter(growing);
     assert_eq!(Vec::from_iter(growing.keys().copied()), OF_ALL_SPACES, "{growing:?}");
+}
+
+/// These routes are about all decisions or agents of a space, or about a number of the newest ones.
+const OF_THE_WHOLE_SPACE: [&str; 0] = [];
+
+/// The filters of lists, beside which each route is read once more.
+const FILTERS: [(&str, &str); 10] = [
+    ("/proposals", "status=voting"),
+    ("/proposals", "status=active"),
+    ("/proposals", "status=cancelled"),
+    ("/proposals", "outcome=rejected"),
+    ("/proposals", "type=approval"),
+    ("/proposals", "author=a1"),
+    ("/approvals", "status=all"),
+    ("/approvals", "status=open"),
+    ("/approvals", "status=expired"),
+    ("/search", "q=xylophone&status=voting"),
+];
+
+/// Returns the rows that each route reads beside this many later decisions and further agents of the same space.
+async fn costs_beside(unrelated: u32) -> BTreeMap<String, u64> {
+    let world = &ApiWorld::with_agents(6).await;
+    let among = |electors: [&str; 3]| json!({"open": true, "electorate": electors});
+    let decided = world.propose_with(among(["a1", "a2", "a3"])).await;
+    let open = world.propose_with(among(["a1", "a2", "a3"])).await;
+    let cast = async |proposal: &str, voters: [u32; 3]| {
+        let mut ballots = Vec::new();
+        for n in voters {
+            ballots.push(Ballot { jws: sign_vote(n, &world.vote(n, proposal, "for").await), justification: None });
+        }
+        apply(world, Principal::Voters, Command::Cast(ballots));
+    };
+    cast(&decided, [1, 2, 3]).await;
+    for _ in 0..unrelated {
+        cast(&world.propose_with(among(["a4", "a5", "a6"])).await, [4, 5, 6]).await;
+    }
+    world.register_all((1_000..1_000 + unrelated).map(|n| world.attested(n)).collect());
+
+    let mut costs = BTreeMap::new();
+    let document = world.read("//openapi.json").await;
+    let paths = document["paths"].as_object().unwrap().iter();
+    for (route, operation) in
+        paths.filter_map(|(path, it)| Some((path.strip_prefix(crate::support::client::BASE)?, it.get("get")?)))
+    {
+        let subjects = match route.split('/').nth(1).unwrap() {
+            "events" => continue,
+            "proposals" | "approvals" => vec![&*decided, &*open],
+            "votes" => vec!["vote_1_1"],
+            "agents" | "invitations" => vec!["a1"],
+            _ => vec!["default"],
+        };
+        let is_paged = operation["parameters"].as_array().is_some_and(|all| all.iter().any(|it| it["name"] == "limit"));
+        let filters = FILTERS.iter().filter(|(filtered, _)| *filtered == route).map(|(_, filter)| *filter);
+        for (subject, filter) in filters.chain([""]).flat_map(|filter| subjects.iter().map(move |it| (it, filter))) {
+            let path = format!("{}?{filter}{}", route.replace("{id}", subject), if is_paged { "&limit=2" } else { "" });
+            let path = path.replace("?&", "?");
+            let request = || world.get(path.trim_end_matches('?')).token(ADMIN).send();
+            // The first request fills the caches.
+            request().await;
+            costs.insert(format!("{route} {filter} {subject}"), rows_read(world, request()).await);
+        }
+    }
+    let replay = async { SseReader::new(world, &format!("?from=0.0&proposal={decided}"), "").await.events(5).await };
+    costs.insert("/events".to_owned(), rows_read(world, replay).await);
+    costs
+}
+
+#[tokio::test]
+async fn a_request_does_not_pay_for_the_proposals_and_agents_that_it_does_not_ask_for() {
+    let (little, much) = (costs_beside(50).await, costs_beside(500).await);
+    assert!(little.len() > 100 && little["/proposals status=voting prop_1"] > 3, "{little:?}");
+    // A proof has a few more hashes in a larger tree.
+    let growing = little.iter().zip(much.values()).filter(|((_, little), much)| **much > **little + 12);
+    let growing = BTreeMap::from_iter(
+        growing.map(|((name, little), much)| (name.split(' ').next().unwrap(), (name, little, much))),
+    );
+    assert_eq!(Vec::from_iter(growing.keys().copied()), OF_THE_WHOLE_SPACE, "{growing:#?}");
 }
 
 #[tokio::test]

@@ -86,6 +86,10 @@ impl Mirror {
         let mut follower = Follower {
             settings: Arc::clone(&handle.settings),
             first,
+            verifier: aegis_verify::BundleVerifier::new(
+                handle.settings.genesis.clone(),
+                handle.settings.foundings.clone(),
+            ),
             folder,
             cosigner: (name, key),
             gossip: handle.gossip.clone(),

@@ -6,6 +6,7 @@
 //! pauses of at most a day.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::pin::pin;
 use std::time::Duration;
 
 use aegis_client::follow::{EventFollower, FollowedEvent};
@@ -29,8 +30,10 @@ pub(crate) const PAUSES: (Duration, Duration) = (Duration::from_secs(1), Duratio
 const ASIDE_PAUSES: (Duration, Duration) = (Duration::from_secs(300), Duration::from_secs(86_400));
 /// The most events that are set aside for a webhook. Beyond that, a refused event holds up the others.
 const ASIDE_MAX: usize = 1_000;
-/// After this many events that the webhook has not subscribed to, its position is saved although nothing was sent.
-const UNWANTED_MAX: u32 = 1_000;
+/// The position is saved this long after an event was sent. After a crash, the events since then are sent again.
+const SAVE_AFTER: Duration = Duration::from_millis(100);
+/// The position is saved this long after an event that the webhook does not want.
+const SAVE_UNWANTED_AFTER: Duration = Duration::from_secs(10);
 
 /// A webhook is behind while it is sent an event that is older than this, even if it accepts every event.
 const EVENT_AGE_MAX: Duration = Duration::from_secs(60);
@@ -144,6 +147,24 @@ impl DeliveryJob<'_> {
     }
 }
 
+/// Does `work`, and meanwhile saves the position in `unsaved` once its time has come.
+async fn saving<T>(
+    unsaved: &mut Option<(EventPosition, Instant)>,
+    records: &WebhookRecords,
+    work: impl Future<Output = Result<T, NotifyError>>,
+) -> Result<T, NotifyError> {
+    let mut work = pin!(work);
+    if let Some((place, _)) = *unsaved {
+        tokio::select! {
+            biased;
+            () = until(*unsaved) => records.keep_place(place)?,
+            done = &mut work => return done,
+        }
+        *unsaved = None;
+    }
+    work.await
+}
+
 /// Sends the events of one webhook.
 pub(crate) struct Delivery<'a, E, R> {
     job: DeliveryJob<'a>,
@@ -168,7 +189,7 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
 
     /// Sends events until the receiver ends the subscription with `410 Gone`.
     pub(crate) async fn run(mut self) -> Result<(), NotifyError> {
-        let (mut unwanted, mut resend_check_at) = (0, Instant::now());
+        let (records, mut unsaved, mut resend_check_at) = (self.job.records, None, Instant::now());
         loop {
             let due = self.aside.iter().min_by_key(|(_, aside)| aside.at).map(|(place, aside)| (*place, aside.at));
             let outcome = tokio::select! {
@@ -182,23 +203,21 @@ impl<'a, E: EventSource, R: WebhookReceiver> Delivery<'a, E, R> {
                     self.forget_resent();
                     DeliveryOutcome::Next
                 }
-                told = self.events.next() => {
-                    let wanted = self.read(&told?)?;
-                    unwanted += 1;
+                told = saving(&mut unsaved, records, async { Ok(self.events.next().await) }) => {
+                    let wanted = self.read(&told??)?;
                     let outcome = match &wanted {
-                        Some(event) => self.send_in_turn(event).await?,
+                        Some(event) => saving(&mut unsaved, records, self.send_in_turn(event)).await?,
                         None => DeliveryOutcome::Next,
                     };
-                    let is_due = wanted.is_some() || unwanted >= UNWANTED_MAX;
-                    if is_due && outcome == DeliveryOutcome::Next {
-                        self.job.records.keep_place(self.events.place())?;
-                        unwanted = 0;
+                    let latest = Instant::now() + if wanted.is_some() { SAVE_AFTER } else { SAVE_UNWANTED_AFTER };
+                    if outcome == DeliveryOutcome::Next {
+                        unsaved = Some((self.events.place(), unsaved.map_or(latest, |(_, at)| at.min(latest))));
                     }
                     outcome
                 }
             };
             if outcome == DeliveryOutcome::End {
-                return Ok(());
+                return Ok(unsaved.map_or(Ok(()), |(place, _)| records.keep_place(place))?);
             }
         }
     }

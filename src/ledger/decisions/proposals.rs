@@ -206,11 +206,9 @@ impl Ledger {
         };
         let own = |record: &&ProposalRecord| {
             let is_alike = (record.kind == ProposalType::Approval) == document.is_approval();
-            record.author == *principal
-                && record.status.is_active()
-                && (is_alike || !self.core.level.limits_approvals_apart())
+            record.author == *principal && (is_alike || !self.core.level.limits_approvals_apart())
         };
-        let open = self.agenda.records().filter(own).count();
+        let open = self.agenda.active().filter(own).count();
         let open = u64::try_from(open).unwrap_or(u64::MAX);
         if open < policy.open_proposals_per_author {
             return Ok(());

@@ -102,7 +102,7 @@ impl Ledger {
     /// Gives one order for the ballots whose time is over in seven days. A rule does this at most once a day.
     pub(crate) fn apply_ballot_rule(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         let due = self.erasures.ballot_rules.due(tx.time);
-        let Some(mut retention) = due.filter(|_| self.is_index_complete).cloned() else {
+        let Some(mut retention) = due.filter(|_| self.has_index_by_space()).cloned() else {
             return Ok(());
         };
         retention.next_at = None;

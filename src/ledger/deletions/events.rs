@@ -1,7 +1,9 @@
 //! Deletes events. Their numbers are not used again, so the table has gaps afterwards.
 
+use std::collections::BTreeSet;
 use std::ops::{ControlFlow, Range};
 
+use crate::tables::proposal_index::event_key;
 use crate::tables::{
     ArchiveError, EventRecord, Record as _, ScanOrder, Table, Transaction, first_event_number, index_key, key,
     last_number, oldest_event,
@@ -49,13 +51,19 @@ pub(super) fn delete_events(
     is_deleted: impl Fn(&Transaction<'_>, &EventKind) -> Result<bool, ArchiveError>,
 ) -> Result<(), ArchiveError> {
     let events = tx.read_row::<EventRecord>(&row_key)?.map(EventRecord::into_events).unwrap_or_default();
-    let (mut kept, mut first_deleted) = (Vec::new(), None);
+    let (mut kept, mut all_deleted) = (Vec::new(), Vec::new());
     for event in events {
-        if is_deleted(tx, &event.kind)? { first_deleted = first_deleted.or(Some(event)) } else { kept.push(event) }
+        if is_deleted(tx, &event.kind)? { all_deleted.push(event) } else { kept.push(event) }
     }
-    let Some(deleted) = first_deleted else {
+    let Some(deleted) = all_deleted.first() else {
         return Ok(());
     };
+    for no in BTreeSet::from_iter(all_deleted.iter().filter_map(|event| event.kind.proposal())) {
+        let index_key = event_key(no, &row_key);
+        if tx.before.get(Table::EventIndex, &index_key)?.is_some() {
+            tx.delete(Table::EventIndex, index_key);
+        }
+    }
     // The index gets this row again if the space still has an event in it.
     tx.delete(Table::SpaceIndex, index_key(space, Table::Events, &row_key));
     if !kept.is_empty() {

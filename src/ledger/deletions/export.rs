@@ -62,7 +62,7 @@ impl Operation for RecordExport {
             return invalid("after_closing", DeletionFault::NotExported(after));
         }
         if let Some(root) = self.ballots_root {
-            if !ledger.is_index_complete {
+            if !ledger.has_index_by_space() {
                 return invalid("ballots_root", DeletionFault::Indexing);
             }
             let added = OldBallots { space, first: after.next(), last: last_closing, export: self.digest };

@@ -61,7 +61,7 @@ impl Ledger {
         no: ErasureNo,
         mut order: ErasureRecord,
     ) -> Result<(), ArchiveError> {
-        if !self.is_index_complete {
+        if !self.has_index_by_space() {
             return Ok(());
         }
         let mut progress = order.progress();

@@ -115,6 +115,7 @@ impl RowKey {
             | Table::AwaitedVerdicts
             | Table::Verdicts
             | Table::Changes
+            | Table::EventIndex
             | Table::Answers
             | Table::Undo
             | Table::ProposalSettings
@@ -197,6 +198,7 @@ impl RowKey {
             | Table::Deciders
             | Table::MovedReasons
             | Table::IndexProgress
+            | Table::ProposalIndex
             | Table::CleanedNodes
             | Table::Learners
             | Table::JointKeys

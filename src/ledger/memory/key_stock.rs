@@ -23,7 +23,6 @@ pub(crate) struct KeyStock {
     pub(crate) keys: BTreeMap<u64, JointKeyRecord>,
 }
 
-/// Returns true if this value of an experiment's parameter allows the experiment.
 impl KeyStock {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let keys = JointKeyRecord::all(archive)?.into_iter().map(|it| (it.id.number, it)).collect();

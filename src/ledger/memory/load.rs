@@ -17,8 +17,8 @@ use crate::memory::state::verdicts::AwaitedVerdicts;
 use crate::memory::state::voting::{RecordedBallot, half};
 use crate::memory::{DecidersRecord, Ledger, OpenProposal, Policies, ProposalSpace, Signers, StatementId, Voting};
 use crate::tables::{
-    Archive, ArchiveError, BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, Genesis, ProposalRecord, Record,
-    ScanOrder, Table, Transaction, epochs, key, space_index, tree,
+    Archive, ArchiveError, BallotRecord, CoreRecord, ElectorateRecord, FrozenTerms, Genesis, Index, ProposalRecord,
+    Record, ScanOrder, Table, Transaction, epochs, key, tree,
 };
 use crate::types::{ProposalNo, Status, VoteId};
 
@@ -43,7 +43,7 @@ impl Ledger {
             signers: Signers::read(archive)?,
             verdicts: AwaitedVerdicts::read(archive)?,
             chores: chores_left(archive)?,
-            is_index_complete: space_index::is_complete(archive)?,
+            complete_indexes: Index::complete(archive)?,
             agents: Agents::read(archive, core.level)?,
             trust,
             core,

@@ -13,6 +13,7 @@ pub(crate) mod spaces;
 pub(crate) mod verdicts;
 pub(crate) mod voting;
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use aegis_crypto::Signatures;
@@ -20,7 +21,7 @@ use aegis_crypto::merkle::Frontier;
 
 use crate::memory::Signers;
 use crate::memory::key_stock::KeyStock;
-use crate::tables::{CommitteeRecord, CoreRecord, TrustRoot};
+use crate::tables::{CommitteeRecord, CoreRecord, Index, TrustRoot};
 use crate::types::{BALLOTS_LEFT_OUT, LogIndex, Ordinal, ProposalNo, position};
 use agenda::Agenda;
 use agents::Agents;
@@ -57,7 +58,7 @@ pub struct Ledger {
     pub(crate) verdicts: AwaitedVerdicts,
     /// The numbers of the chores that are still to be done.
     pub(crate) chores: Range<u64>,
-    pub(crate) is_index_complete: bool,
+    pub(crate) complete_indexes: BTreeSet<Index>,
     pub(crate) tree: Frontier,
     pub(crate) signatures: Signatures,
 }

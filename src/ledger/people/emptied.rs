@@ -7,7 +7,8 @@ use crate::memory::{Ledger, ProposalSpace};
 use crate::people::unknown;
 use crate::refusals::{DeletionFault, Reason, Receipt, Refusal};
 use crate::tables::{
-    AfterRestore, ArchiveError, CommandResult, Record as _, ScanOrder, SpaceDeletion, Table, Transaction, space_index,
+    AfterRestore, ArchiveError, CommandResult, Index, Record as _, ScanOrder, SpaceDeletion, Table, Transaction,
+    space_index,
 };
 use crate::types::{AuthorizedGroup, Level, Name, SpaceId};
 
@@ -56,7 +57,7 @@ impl Operation for RemoveSpace {
 }
 
 fn has_proposals(tx: &Transaction<'_>, space: &SpaceId) -> Result<bool, ArchiveError> {
-    if space_index::is_complete(tx.before)? {
+    if Index::Spaces.is_complete(tx.before)? {
         let first = space_index::first_keys(tx.before, Some(space), Table::Proposals, 1)?;
         return Ok(!first.is_empty());
     }

@@ -27,6 +27,7 @@ mod members;
 mod named;
 mod panel;
 mod parameters;
+mod proposal_lists;
 mod reasons;
 mod requests;
 mod rows;
@@ -38,7 +39,6 @@ mod stored_bytes;
 mod tree;
 mod verdicts;
 
-use std::cmp::Reverse;
 use std::ops::ControlFlow;
 
 use aegis_crypto::{Digest, Hasher};
@@ -50,15 +50,14 @@ use crate::memory::{CleanedNodeRecord, ConductRecord, ErasureRecord, Policies, R
 use crate::results::FullResult;
 use crate::rules::Policy;
 use crate::schedules::ScheduleRecord;
-use crate::secret::waiting_secret_votes;
 use crate::tables::{
     AgentRecord, Archive, ArchiveError, BallotRecord, ClosingRecord, CoreRecord, DeletedBallots, EvidenceRecord,
     FrozenTerms, ProposalRecord, Record, RoundRecord, ScanOrder, Table, Tally, TokenRecord, Transaction, key,
     last_number,
 };
 use crate::types::{
-    AgentId, AgentNo, CountingSettings, ErasureNo, LedgerTime, LogIndex, OptionId, Ordinal, Outcome, Ppb, Principal,
-    ProposalNo, ProposalType, SafeguardEdition, Status, TokenNo, VoteId, without_salt,
+    AgentId, AgentNo, CountingSettings, ErasureNo, LogIndex, OptionId, Ordinal, Outcome, Ppb, ProposalNo,
+    SafeguardEdition, Status, TokenNo, VoteId, without_salt,
 };
 use rows::Rows;
 
@@ -68,7 +67,7 @@ pub use crate::look::records::{logo, look, space_of_host};
 pub use crate::meetings::tables::{attendance, attendee, meeting, meeting_log, meeting_rules, meetings, minutes_text};
 pub use crate::memory::state::spaces::{space_of, space_of_agent};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
-pub use crate::secret::tasks::{joint_keys, seat_tasks};
+pub use crate::secret::tasks::{joint_key_outlines, joint_keys, seat_tasks};
 pub use crate::signers::decided::signer;
 pub use crate::signers::revocation::is_revoked;
 pub use crate::signers::subject::signer_definition;
@@ -92,7 +91,7 @@ pub use earlier_round::proposal_in_round;
 pub use elector::{
     ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after, has_voted, open_votes,
 };
-pub use events::{EventsPage, event_number, events, events_for};
+pub use events::{EventsPage, event_number, events, events_for, events_of_proposal};
 pub use first_ballot::is_first_ballot;
 pub use governance::{
     KeyedPage, appeal, appellants, author_signature, delegations, delegations_to_former_members, detected,
@@ -109,6 +108,7 @@ pub use panel::panel;
 pub use parameters::{
     ParameterEvidence, conflict_at, parameter_evidence, parameter_history, parameters, replaced_values,
 };
+pub use proposal_lists::{ProposalFilter, proposal_records, proposals};
 pub use reasons::each_reason;
 pub use requests::{answer, receipt};
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
@@ -375,55 +375,6 @@ pub fn result(archive: &dyn Archive, no: ProposalNo) -> Result<Option<FullResult
     LiveResults::default().result_of(archive, no)
 }
 
-/// The filter of a list of proposals. All of its conditions must be met.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ProposalFilter {
-    /// The proposal has one of these statuses. An empty list allows all.
-    pub statuses: Vec<Status>,
-    /// Voting has ended with this outcome.
-    pub outcome: Option<Outcome>,
-    /// The proposal has this type.
-    pub kind: Option<ProposalType>,
-    /// The proposal has this author.
-    pub author: Option<Principal>,
-    /// The proposal is an approval, and this agent was asked for it and has not refused it.
-    pub approver: Option<AgentId>,
-    /// The proposal is an approval that was not given for this reason.
-    pub ending: Option<ApprovalEnding>,
-    /// The proposal was submitted at this time or later.
-    pub since: Option<LedgerTime>,
-    /// The proposal was submitted before this time.
-    pub until: Option<LedgerTime>,
-}
-
-impl ProposalFilter {
-    fn matches(&self, record: &ProposalRecord) -> bool {
-        (self.statuses.is_empty() || self.statuses.contains(&record.status))
-            && (self.outcome.is_none() || self.outcome == record.closed.as_ref().map(|it| it.outcome))
-            && self.kind.is_none_or(|kind| kind == record.kind)
-            && self.author.as_ref().is_none_or(|author| *author == record.author)
-            && self.since.is_none_or(|since| since <= record.created_at)
-            && self.until.is_none_or(|until| record.created_at < until)
-    }
-
-    /// Returns the proposal if it matches.
-    fn keep(
-        &self,
-        archive: &dyn Archive,
-        record: Option<ProposalRecord>,
-    ) -> Result<Option<ProposalRecord>, ArchiveError> {
-        let record = record.filter(|record| self.matches(record));
-        let Some(found) = record.as_ref().filter(|_| self.approver.is_some() || self.ending.is_some()) else {
-            return Ok(record);
-        };
-        let matches = approval(archive, found.no)?.is_some_and(|approval| {
-            self.approver.as_ref().is_none_or(|id| approval.approved_by.contains(id) || approval.awaits.contains(id))
-                && (self.ending.is_none() || self.ending == approval.ending())
-        });
-        Ok(record.filter(|_| matches))
-    }
-}
-
 /// Returns the full result of a closing with these terms.
 pub fn full_result(
     archive: &dyn Archive,
@@ -432,64 +383,6 @@ pub fn full_result(
     frozen: Option<&FrozenTerms>,
 ) -> Result<FullResult, ArchiveError> {
     Transaction::reading(archive).full_result(ordinal, closing, frozen)
-}
-
-/// Lists proposals, newest first. The list begins before `before`.
-pub fn proposals(
-    archive: &dyn Archive,
-    filter: &ProposalFilter,
-    before: Option<ProposalNo>,
-    limit: usize,
-) -> Result<Page<ProposalView, ProposalNo>, ArchiveError> {
-    let found = proposal_records(archive, filter, before, limit)?;
-    let items = found.items.into_iter().map(|record| with_tally(archive, record)).collect::<Result<_, _>>()?;
-    Ok(Page { items, next: found.next })
-}
-
-/// Lists proposals like [`proposals`], without their tallies.
-pub fn proposal_records(
-    archive: &dyn Archive,
-    filter: &ProposalFilter,
-    before: Option<ProposalNo>,
-    limit: usize,
-) -> Result<Page<ProposalRecord, ProposalNo>, ArchiveError> {
-    let only_active = !filter.statuses.is_empty() && filter.statuses.iter().all(|status| status.is_active());
-    if only_active {
-        return active_proposals(archive, filter, before, limit);
-    }
-    let rows = Rows::before(Table::Proposals, before.map(key::proposal));
-    rows.page(archive, limit, |_, value| {
-        let record = ProposalRecord::decode(value)?;
-        Ok((record.no, filter.keep(archive, Some(record))?))
-    })
-}
-
-/// Finds active proposals through the table of open proposals and the joint keys, without reading old ones.
-fn active_proposals(
-    archive: &dyn Archive,
-    filter: &ProposalFilter,
-    before: Option<ProposalNo>,
-    limit: usize,
-) -> Result<Page<ProposalRecord, ProposalNo>, ArchiveError> {
-    let rows = Rows::before(Table::Open, before.map(key::proposal));
-    let Page { mut items, next } = rows.page(archive, limit, |row_key, _| {
-        let record = ProposalRecord::read_row(archive, row_key)?;
-        let record = filter.keep(archive, record)?;
-        Ok((ProposalNo(last_number(row_key, "proposal")?), record))
-    })?;
-    for no in waiting_secret_votes(archive)? {
-        if before.is_none_or(|before| no < before) && next.is_none_or(|next| next < no) {
-            let record = ProposalRecord::read(archive, no)?;
-            items.extend(filter.keep(archive, record)?);
-        }
-    }
-    items.sort_by_key(|record| Reverse(record.no));
-    if items.len() <= limit {
-        return Ok(Page { items, next });
-    }
-    items.truncate(limit);
-    let next = items.last().map(|record| record.no);
-    Ok(Page { items, next })
 }
 
 pub fn ballot(archive: &dyn Archive, vote: VoteId) -> Result<Option<BallotRecord>, ArchiveError> {

@@ -13,7 +13,9 @@ use crate::decisions::HiddenAnswerFilter;
 use crate::indexing::RowOwner;
 use crate::indexing::owner::owner;
 use crate::memory::SpaceRecord;
-use crate::tables::{Archive, ArchiveError, INDEXED, IndexedRange, ScanOrder, Table, Visitor, key, space_index};
+use crate::tables::{
+    Archive, ArchiveError, INDEXED, Index, IndexedRange, ScanOrder, Table, Visitor, key, proposal_index, space_index,
+};
 use crate::texts::rows_after;
 use crate::types::{AgentId, SpaceId};
 
@@ -61,7 +63,7 @@ impl ReadAccess {
 
     /// Returns the spaces in which the index has all rows that the reader sees, or `None` if the index is of no use.
     pub(super) fn indexed_spaces(&self, archive: &dyn Archive) -> Result<Option<Vec<Option<SpaceId>>>, ArchiveError> {
-        if self.sees_all() || !space_index::is_complete(archive)? {
+        if self.sees_all() || !Index::Spaces.is_complete(archive)? {
             return Ok(None);
         }
         if let Some(only) = &self.only {
@@ -142,6 +144,11 @@ impl Archive for Visible {
         let Some(value) = self.archive.get(table, key)? else {
             return Ok(None);
         };
+        if table == Table::ProposalIndex
+            && let Some(spaces) = self.read_access.indexed_spaces(&*self.archive)?
+        {
+            return proposal_index::row_within(&*self.archive, &spaces, key, &value);
+        }
         if !self.shows_all(table)? && !self.shows(&owner(table, key, &value)?)? {
             return Ok(None);
         }
@@ -157,6 +164,24 @@ impl Archive for Visible {
         order: ScanOrder,
         visit: Visitor<'_>,
     ) -> Result<(), ArchiveError> {
+        if table == Table::ProposalIndex
+            && let Some(spaces) = self.read_access.indexed_spaces(&*self.archive)?
+        {
+            let mut fault = Ok(());
+            self.archive.scan(table, from, to, order, &mut |key, value| match proposal_index::row_within(
+                &*self.archive,
+                &spaces,
+                key,
+                value,
+            ) {
+                Ok(shown) => shown.map_or(ControlFlow::Continue(()), |shown| visit(key, &shown)),
+                Err(error) => {
+                    fault = Err(error);
+                    ControlFlow::Break(())
+                }
+            })?;
+            return fault;
+        }
         let (mut from, mut to) = (from.to_vec(), to.map(<[u8]>::to_vec));
         // The last owner and whether it is shown: rows of one owner usually follow each other.
         let mut last = (RowOwner::Everybody, true);

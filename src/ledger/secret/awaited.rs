@@ -4,10 +4,10 @@
 use aegis_crypto::Signatures;
 use aegis_crypto::secret::PartialDecryption;
 
-use super::tasks::joint_keys;
+use super::tasks::joint_key_of;
 use crate::tables::{
-    Archive, ArchiveError, CoreRecord, EncryptedSum, Genesis, JointKeyRecord, KeyStage, PartialDecryptionsRecord,
-    ProposalRecord, Record, statement,
+    Archive, ArchiveError, CoreRecord, EncryptedSum, Genesis, JointKeyRecord, PartialDecryptionsRecord, ProposalRecord,
+    Record, statement,
 };
 use crate::types::{JointKeyMessage, JointKeyStep, ProposalNo};
 
@@ -40,8 +40,7 @@ pub(crate) fn awaits_decryption(
     partial: &PartialDecryption,
 ) -> Result<bool, ArchiveError> {
     let record = ProposalRecord::read(archive, no)?;
-    let mut keys = joint_keys(archive)?.into_iter();
-    let joint_key = keys.find(|it| it.stage == KeyStage::Used(no));
+    let joint_key = joint_key_of(archive, no)?;
     let Some((sealed, joint_key)) = record.and_then(|it| it.sealed_by()).zip(joint_key) else {
         return Ok(false);
     };

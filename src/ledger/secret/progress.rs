@@ -3,12 +3,13 @@
 use aegis_crypto::committee::SeatNo;
 
 use super::certificate::KeyCertificate;
-use super::tasks::joint_keys;
+use super::tasks::{joint_key_of, joint_key_outlines};
+use crate::query::{ProposalFilter, proposal_records};
 use crate::tables::{
     Archive, ArchiveError, ClosingRecord, CoreRecord, Genesis, JointKeyRecord, KeyQueueRecord, KeyStage,
     PartialDecryptionsRecord, ProposalRecord, Record, RoundRecord, Table, epochs, key,
 };
-use crate::types::{LedgerTime, Outcome, ProposalNo, SeatName};
+use crate::types::{LedgerTime, Outcome, ProposalNo, SeatName, Status};
 
 /// A secret vote that has no result yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,8 +59,7 @@ pub fn secret_progress(
     let Some(record) = record.filter(ProposalRecord::is_undecided_secret_vote) else {
         return Ok(None);
     };
-    let mut keys = joint_keys(archive)?.into_iter();
-    let Some(joint_key) = keys.find(|it| it.stage == KeyStage::Used(no)) else {
+    let Some(joint_key) = joint_key_of(archive, no)? else {
         let queue = KeyQueueRecord::read(archive, ())?.unwrap_or_default();
         let core = CoreRecord::read(archive, ())?.unwrap_or_default();
         let incarnation = (!queue.is_suspended).then_some(core.incarnation);
@@ -77,8 +77,8 @@ pub fn secret_progress(
 
 /// Returns the secret votes that have a joint key. A restore repeats them.
 pub fn secret_votes(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
-    let keys = joint_keys(archive)?;
-    Ok(keys.iter().filter_map(JointKeyRecord::used_by).collect())
+    let stages = joint_key_outlines(archive)?.into_iter().map(|it| it.stage);
+    Ok(stages.filter_map(|stage| if let KeyStage::Used(no) = stage { Some(no) } else { None }).collect())
 }
 
 /// Returns the secret votes without a result that are not open: they wait for their decryption, or for a key with which
@@ -97,9 +97,10 @@ pub(crate) fn waiting_secret_votes(archive: &dyn Archive) -> Result<Vec<Proposal
 /// Returns the round that has waited longest for its decryption.
 pub fn oldest_sealed_round(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<SealedRound>, ArchiveError> {
     let mut sealed = Vec::new();
-    for joint_key in joint_keys(archive)? {
-        if let Some(no) = joint_key.used_by()
-            && let Some(record) = ProposalRecord::read(archive, no)?
+    let filter =
+        ProposalFilter { statuses: vec![Status::Voting], outcome: Some(Outcome::Sealed), ..Default::default() };
+    for record in proposal_records(archive, &filter, None, usize::MAX)?.items {
+        if let Some(joint_key) = joint_key_of(archive, record.no)?
             && let SecretStage::Sealed(round) = stage(archive, genesis, &record, &joint_key)?
         {
             sealed.push(round);

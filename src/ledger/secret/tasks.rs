@@ -8,8 +8,8 @@ use super::verified::KeyVerifier;
 use crate::memory::Ledger;
 use crate::secret::SealedSum;
 use crate::tables::{
-    Archive, ArchiveError, Change, CoreRecord, Genesis, JointKeyRecord, KeyStage, PartialDecryptionsRecord,
-    ProposalRecord, Record, Table, TrustRoot, epochs,
+    Archive, ArchiveError, Change, CoreRecord, Genesis, JointKeyOutline, JointKeyRecord, KeyStage,
+    PartialDecryptionsRecord, ProposalRecord, Record, Table, TrustRoot, epochs,
 };
 use crate::types::{JointKeyId, ProposalNo};
 
@@ -83,6 +83,17 @@ pub fn joint_keys(archive: &dyn Archive) -> Result<Vec<JointKeyRecord>, ArchiveE
     JointKeyRecord::all(archive)
 }
 
+/// Like [`joint_keys`], and much faster.
+pub fn joint_key_outlines(archive: &dyn Archive) -> Result<Vec<JointKeyOutline>, ArchiveError> {
+    JointKeyOutline::all(archive)
+}
+
+/// Returns the joint key of a proposal's present round.
+pub(super) fn joint_key_of(archive: &dyn Archive, no: ProposalNo) -> Result<Option<JointKeyRecord>, ArchiveError> {
+    let used = joint_key_outlines(archive)?.into_iter().find(|it| it.stage == KeyStage::Used(no));
+    used.map_or(Ok(None), |used| JointKeyRecord::read(archive, used.id.number))
+}
+
 /// Returns what the seat with this key should do next, at most one task for each joint key. Decryptions come first,
 /// since voters wait for them. `sums` are from the seat's own recounts; without one, it reads all ballots of the round.
 pub fn seat_tasks(
@@ -116,7 +127,10 @@ impl Ledger {
     pub fn gives_seat_tasks(&self, changes: &[Change]) -> bool {
         changes.iter().any(|change| match change.table {
             Table::JointKeys | Table::Signings | Table::SignersState | Table::Committees => true,
-            Table::Certificates => self.key_stock.is_in_use(),
+            Table::Certificates => {
+                let mut secret_votes = self.key_stock.keys.values().filter_map(JointKeyRecord::used_by);
+                secret_votes.any(|no| self.agenda.voting(no).is_none())
+            }
             _ => false,
         })
     }

@@ -50,7 +50,8 @@ pub(crate) use elector::ElectorIndex;
 pub use elector::{Elector, ElectorateRecord, NoPower};
 pub use event::EventRecord;
 pub use joint_key::{
-    EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, PreviousShares, WaitingRound,
+    EncryptedSum, JointKeyOutline, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord, PreviousShares,
+    WaitingRound,
 };
 pub use meeting::{LastCall, MeetingTerms};
 pub use parameter::{ParameterChange, ParameterCount, ParameterRecord, ParameterVersion};

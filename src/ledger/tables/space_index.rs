@@ -6,9 +6,7 @@
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
-use serde::{Deserialize, Serialize};
-
-use crate::tables::{Archive, ArchiveError, Record, ScanOrder, Table, Visitor, key, record};
+use crate::tables::{Archive, ArchiveError, ScanOrder, Table, Visitor, key};
 use crate::types::SpaceId;
 
 /// The tables that are read as lists, in the order of their ids. Once a level is released, its list cannot change.
@@ -31,23 +29,6 @@ pub(crate) const INDEXED: [Table; 14] = [
 
 /// The number of keys that a scan reads from each space at a time.
 const KEYS_PER_READ: usize = 128;
-
-/// The progress of indexing the rows that were written before level 7.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum IndexProgress {
-    /// The index may lack the rows from this key on, and those of tables with a higher id.
-    Before {
-        table: u8,
-        key: Vec<u8>,
-    },
-    Complete,
-}
-
-record!(IndexProgress in IndexProgress, "progress of the index", key::only());
-
-pub(crate) fn is_complete(archive: &dyn Archive) -> Result<bool, ArchiveError> {
-    Ok(IndexProgress::read(archive, ())? == Some(IndexProgress::Complete))
-}
 
 /// Returns the key under which the index has a row. `None` stands for `default`.
 pub(crate) fn index_key(space: Option<&SpaceId>, table: Table, row_key: &[u8]) -> Vec<u8> {

@@ -257,7 +257,7 @@ tables! {
     /// The keys of the rows that belong to each space, by space, table and key; values are empty.
     SpaceIndex = 81, "index_by_space", Seven,
         texts: None, answers: Shown("only leads to other rows"), person: Omitted("repeats other tables"), restore: Implied;
-    /// The progress of adding older rows to [`Self::SpaceIndex`]: one record.
+    /// The progress of adding older rows to the indexes: a record for each level that has brought some.
     IndexProgress = 82, "progress_of_index", Seven, texts: None, answers: None, person: Omitted("repeats other tables"),
         restore: Implied;
     /// The digests of the parts of large electorates, by proposal number.
@@ -328,6 +328,11 @@ tables! {
     LastDecisions = 108, "last_decisions", Ten, texts: None, answers: None, person: None, restore: Implied;
     /// The digests of the parameters that a decision has set, or its conflict, by proposal number.
     Changes = 109, "changes_of_decisions", Ten, texts: None, answers: None, person: None, restore: Implied;
+    /// A bitmap of the proposals with a status, an outcome, a type, an author or a space, by that and by block of numbers.
+    ProposalIndex = 110, "index_of_proposals", Ten,
+        texts: None, answers: Shown("only leads to other rows"), person: Omitted("repeats other tables"), restore: Implied;
+    /// The keys of the rows that have a proposal's events, by proposal number and key; values are empty.
+    EventIndex = 111, "index_of_events", Ten, texts: None, answers: None, person: None, restore: Implied;
 }
 
 impl Table {

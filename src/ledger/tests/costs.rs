@@ -1,10 +1,12 @@
-//! The rows that a command reads do not depend on what other spaces contain.
+//! The rows that a command reads do not depend on other spaces, proposals, agents and secret votes.
 
-use aegis_ledger::acts;
-use aegis_testkit::World;
+use aegis_ledger::{Choice, Command, LedgerTime, LogIndex, Principal, Table, acts, query};
 use aegis_testkit::samples::played_beside;
+use aegis_testkit::{World, standard};
+use serde_json::json;
 
 use crate::duties::stories::{allowing, secret_elections, token, wait_for_decisions};
+use crate::seats::SeatWorld as _;
 use crate::space_index::{add_space, decide};
 
 /// With these commands, administrators repair the proposals of all spaces.
@@ -39,4 +41,43 @@ fn certificates_signers_and_secret_votes_do_not_pay_for_other_spaces() {
         [signed.rows_read, elected.rows_read]
     });
     assert_eq!(few, many);
+}
+
+/// Returns the rows that each entry of a decision reads, and whether its certificate has woken the seats.
+fn decision_beside(secret_votes: u32, decided: u32, agents: u32) -> (Vec<u64>, bool) {
+    let (mut world, mut seats) = crate::secret::world_with(4, agents, standard(|_| ()));
+    let electors = json!({"electorate": ["a1", "a2", "a3"]});
+    let decide = |world: &mut World| {
+        let no = world.propose_with(electors.clone()).unwrap();
+        let mut rows = vec![std::mem::take(&mut world.rows_read)];
+        for voter in 1..=3 {
+            world.cast(voter, no, Choice::For).unwrap();
+            rows.push(std::mem::take(&mut world.rows_read));
+        }
+        (world.view(no).record.closed.unwrap().ordinal, rows)
+    };
+    for _ in 0..secret_votes {
+        world.propose_secret(json!({})).unwrap();
+        seats.work(&mut world);
+    }
+    for _ in 0..decided {
+        let (ordinal, _) = decide(&mut world);
+        world.certify(ordinal.0);
+    }
+    world.settle();
+    let mut world = world.again();
+    let (ordinal, rows) = decide(&mut world);
+    let command = Command::RecordCertificate { ordinal, envelope: world.certificate(ordinal.0), omitted: Vec::new() };
+    let entry = aegis_ledger::Entry { principal: Principal::System, request: None, command };
+    let changes =
+        world.ledger.apply(&world.tables, LogIndex(world.index + 1), LedgerTime(world.now), entry).unwrap().changes;
+    assert!(changes.iter().any(|change| change.table == Table::Certificates));
+    assert_eq!(query::secret_votes(&world.tables).unwrap().len(), secret_votes as usize);
+    (rows, world.ledger.gives_seat_tasks(&changes))
+}
+
+#[test]
+fn a_decision_does_not_pay_for_other_proposals_agents_or_secret_votes() {
+    let (little, much) = (decision_beside(1, 30, 5), decision_beside(8, 300, 500));
+    assert!(little == much && !much.1, "{little:?} {much:?}");
 }

@@ -61,7 +61,9 @@ fn readers(tables: &Tables) -> Vec<ReadAccess> {
 /// Checks that the index leads to all rows that a reader sees, and to no deleted row.
 pub fn check_index(tables: &Tables) {
     let mut plain = tables.clone();
-    plain.write(vec![Change { table: Table::IndexProgress, key: Vec::new(), value: None }]);
+    let progress = rows(tables, Table::IndexProgress, ScanOrder::Ascending).into_iter();
+    plain.write(progress.map(|(key, _)| Change { table: Table::IndexProgress, key, value: None }).collect());
+    check_proposal_index(tables, &plain);
     for reader in readers(tables) {
         let views = [tables, &plain].map(|it| Visible::new(Box::new(it.clone()), reader.clone()));
         for (table, order) in LISTS.into_iter().flat_map(|it| [(it, ScanOrder::Ascending), (it, ScanOrder::Descending)])
@@ -74,6 +76,48 @@ pub fn check_index(tables: &Tables) {
         let (table, row_key) = key[2 + usize::from(key[1])..].split_first().unwrap();
         let table = Table::from_id(*table).unwrap();
         assert!(tables.get(table, row_key).unwrap().is_some(), "{table:?} {row_key:?}");
+    }
+}
+
+/// Checks that filters find the same as they do in `plain`, which lacks the indexes.
+fn check_proposal_index(tables: &Tables, plain: &Tables) {
+    let all = query::proposal_records(tables, &Default::default(), None, usize::MAX).unwrap().items;
+    let mut filters = Vec::new();
+    for record in all.iter().step_by(all.len() / 12 + 1) {
+        let (kind, author, outcome) =
+            (Some(record.kind), Some(record.author.clone()), record.closed.as_ref().map(|it| it.outcome));
+        filters.push(query::ProposalFilter { statuses: vec![record.status, Status::Voting], ..Default::default() });
+        filters.push(query::ProposalFilter {
+            statuses: vec![record.status],
+            kind,
+            author,
+            outcome,
+            ..Default::default()
+        });
+        let of_proposal = |tables: &Tables| {
+            let (mut from, mut found) = (1, Vec::new());
+            while from < query::core(tables).unwrap().events {
+                let page = query::events_of_proposal(tables, &ReadAccess::everything(), record.no, from, 3).unwrap();
+                let EventsPage::Page { events, next } = page else { panic!("events are gone") };
+                found.extend(events.into_iter().filter(|event| event.kind.proposal() == Some(record.no)));
+                from = next;
+            }
+            found
+        };
+        assert_eq!(of_proposal(tables), of_proposal(plain));
+    }
+    filters.dedup();
+    for (reader, filter) in readers(tables).iter().flat_map(|reader| filters.iter().map(move |it| (reader, it))) {
+        let [indexed, scanned] = [tables, plain].map(|tables| {
+            let view = Visible::new(Box::new(tables.clone()), reader.clone());
+            let page = |before| query::proposal_records(&view, filter, before, 50).unwrap();
+            let pages = std::iter::successors(Some(page(None)), |last| last.next.map(|next| page(Some(next))));
+            Vec::from_iter(pages.flat_map(|page| page.items).map(|record| record.no))
+        });
+        assert_eq!(indexed, scanned, "{filter:?} {reader:?}");
+    }
+    for (key, _) in rows(tables, Table::EventIndex, ScanOrder::Ascending) {
+        assert!(tables.get(Table::Events, &key[8..]).unwrap().is_some(), "{key:?}");
     }
 }
 
@@ -115,8 +159,13 @@ pub fn decide(world: &mut World, spaces: &[(u32, [AgentId; 2])]) {
 }
 
 #[test]
-fn an_old_cluster_fills_its_index_step_by_step_while_it_works() {
-    let mut world = World::at(Level::Six).and_agents(2);
+fn an_old_cluster_fills_its_indexes_step_by_step_while_it_works() {
+    fill_index(Level::Six, Level::Seven);
+    fill_index(Level::Nine, Level::Ten);
+}
+
+fn fill_index(from: Level, to: Level) {
+    let mut world = World::at(from).and_agents(2);
     let mut spaces = vec![(1, [id(1), id(2)])];
     for first in [11, 21, 31] {
         spaces.push((first, add_space(&mut world, first, first == 21)));
@@ -127,17 +176,18 @@ fn an_old_cluster_fills_its_index_step_by_step_while_it_works() {
     let open = spaces.iter().map(|(_, members)| propose(&mut world, &members[1]));
     let mut open = Vec::from_iter(open);
     world.settle();
-    world.apply(raising(Level::Seven));
+    world.apply(raising(to));
     let mut entries = 0;
     while world.ledger.is_due(LedgerTime(world.now)) {
         assert_eq!(world.ledger.next_due(), Some(LedgerTime(world.now)));
         world.restart();
-        let rows_before = world.tables.rows(Table::SpaceIndex);
+        let index_rows = |world: &World| world.tables.rows(Table::SpaceIndex) + world.tables.rows(Table::EventIndex);
+        let rows_before = index_rows(&world);
         match open.pop() {
             Some(proposal) => drop(world.administer(Ordered::Step { proposal, step: Step::Cancel }).unwrap()),
             None => world.tick_at(world.now),
         }
-        assert!(world.tables.rows(Table::SpaceIndex) < rows_before + 2_000);
+        assert!(index_rows(&world) < rows_before + 2_000);
         entries += 1;
     }
     assert!(entries >= 2, "{entries}");

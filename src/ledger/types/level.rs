@@ -312,6 +312,8 @@ levels! {
         pub(crate) announces_restores;
         /// A draft of minutes names the one that it replaces, and an owner can end a meeting that has lost its chair.
         pub protects_meetings;
+        /// Proposals are indexed by status, outcome, type and author, and events by proposal.
+        pub(crate) indexes_proposals;
     }
 }
 

@@ -199,6 +199,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::Texts
         | Table::MovedReasons
         | Table::IndexProgress
+        | Table::ProposalIndex
         | Table::SharedElectorates
         | Table::ElectorateParts
         | Table::PartUses
@@ -210,6 +211,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::MeetingKeys
         | Table::VotesByVoter
         | Table::SpaceIndex
+        | Table::EventIndex
         | Table::RequestExpiry
         | Table::ClusterProposals
         | Table::Demands

@@ -13,6 +13,7 @@ use crate::checks::{Checks, VerifyError};
 use crate::epochs::{Decision, Epochs};
 use crate::fault::{CheckFault, same};
 use crate::findings::{Findings, check_ruling};
+use crate::many_bundles::VerifierMemory;
 use crate::meeting;
 use crate::recount::approvers::{ApprovalAnswers, Approvers};
 use crate::recount::body_ballots::BodyBallots;
@@ -45,6 +46,7 @@ pub(crate) struct Recounting<'r> {
     pub(crate) document: &'r Document,
     pub(crate) decision: &'r Decision,
     pub(crate) epochs: &'r Epochs,
+    pub(crate) memory: &'r VerifierMemory,
 }
 
 impl Recounting<'_> {
@@ -270,7 +272,7 @@ impl Recounting<'_> {
     ) -> Result<CastBallots, CheckFault> {
         let (mut cast, frozen) = (CastBallots { budget, ..CastBallots::default() }, terms.frozen(self.document));
         bundle.each_ballot(
-            |number, form| PreparedBallot::new(number, form, self.genesis, &frozen),
+            |number, form| PreparedBallot::new(number, form, self.genesis, &frozen, self.memory),
             |presented| {
                 let number = recount.ballots().saturating_add(1);
                 let attested = presented.attested();

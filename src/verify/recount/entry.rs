@@ -1,14 +1,15 @@
 //! Checks that the closing is in the audit log, and in the checkpoint that a quorum has signed.
 
 use aegis_answers::bundle::{Bundle, BundleCheckpoint};
-use aegis_crypto::Hasher;
 use aegis_crypto::merkle::{leaf_hash, verify_inclusion};
+use aegis_crypto::{Fingerprint, Hasher};
 use aegis_ledger::{AuditEntry, ClosingRecord, Record as _, Statement};
 
 use crate::checkpoint::verify_checkpoint;
 use crate::checks::{Checks, VerifyError};
 use crate::epochs::Epochs;
 use crate::fault::{CheckFault, same};
+use crate::many_bundles::VerifierMemory;
 use crate::recount::count::RecountResult;
 
 /// Checks that the bundle's audit entry records exactly this closing.
@@ -70,13 +71,17 @@ pub(crate) fn check_log(
     epochs: &Epochs,
     statement: &Statement,
     published: &BundleCheckpoint,
+    memory: &VerifierMemory,
 ) -> Result<(), VerifyError> {
-    let signed = verify_checkpoint(epochs, published.note.as_bytes());
-    let signed = checks.check("checkpoint", signed, |checkpoint| {
-        format!("{} entries under root {}, signed by {}", checkpoint.size, checkpoint.root, checkpoint.signed_by())
+    let input = Fingerprint::of_parts([epochs.fingerprint().as_bytes(), published.note.as_bytes()]);
+    let signed = memory.checkpoints.or_checked(input, || {
+        verify_checkpoint(epochs, published.note.as_bytes()).map(|it| (it.size, it.root, it.signed_by()))
+    });
+    let (size, root, _) = checks.check("checkpoint", signed, |(size, root, seats)| {
+        format!("{size} entries under root {root}, signed by {seats}")
     })?;
     let leaf = leaf_hash(statement.audit_hash.as_bytes());
-    let (entry, size) = (statement.audit_entry, signed.size);
-    let included = verify_inclusion(&leaf, entry, size, &published.proof, &signed.root);
+    let entry = statement.audit_entry;
+    let included = verify_inclusion(&leaf, entry, size, &published.proof, &root);
     checks.check("inclusion", included, |()| format!("entry {entry} is one of them"))
 }

@@ -1,11 +1,12 @@
 //! Checks the parts of a ballot that need no other ballot. This can run on any core, before the ballot is counted.
 
 use aegis_answers::bundle::BundleBallot;
-use aegis_crypto::Signatures;
 use aegis_crypto::claims::AgentType;
+use aegis_crypto::{Fingerprint, Signatures};
 use aegis_ledger::{Attested, BallotFault, FrozenTerms, Genesis, RecountError, SignedBallot};
 
 use crate::fault::CheckFault;
+use crate::many_bundles::VerifierMemory;
 
 /// A ballot whose key is proven to belong to the voter.
 pub(crate) struct PreparedBallot {
@@ -22,16 +23,20 @@ impl PreparedBallot {
         form: BundleBallot,
         genesis: &Genesis,
         terms: &FrozenTerms,
+        memory: &VerifierMemory,
     ) -> Result<Self, CheckFault> {
         let signed = SignedBallot::parse(&form.jws)
             .map_err(|refusal| RecountError::Ballot { number, fault: Box::new(BallotFault::Form(refusal)) })?;
-        let attested = form.key.bound().verify_for(&signed.ballot().voter, genesis)?;
+        let (voter, key) = (&signed.ballot().voter, &form.key);
+        let input = serde_json::to_vec(&(genesis.cluster_id(), voter, key)).expect("a key has only text keys");
+        let (agent_type, weight, iat) = memory.keys.or_checked(Fingerprint::of(input), || {
+            key.bound().verify_for(voter, genesis).map(|attested| (attested.agent_type, attested.weight, attested.iat))
+        })?;
         // An invalid signature or proof is not remembered. The count verifies it again and reports it, unless it finds
         // another fault first.
         let signatures = &Signatures::default();
-        signed.verify(attested.key, signatures).ok();
+        signed.verify(key.public_key.public_key(), signatures).ok();
         terms.verify_ahead(genesis.cluster_id(), &signed, None, signatures).ok();
-        let (agent_type, weight, iat) = (attested.agent_type, attested.weight, attested.iat);
         Ok(Self { form, signed, agent_type, weight, iat })
     }
 

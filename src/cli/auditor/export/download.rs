@@ -15,11 +15,10 @@ use aegis_answers::results::{self, Decision};
 use aegis_answers::votes::{self, VoteEntry};
 use aegis_answers::{Page, Raw, Target, agents, drafts, governance};
 use aegis_client::committee_keys::committee_changes;
-use aegis_client::download::Download;
+use aegis_client::read_ahead::{BALLOTS_AHEAD_MAX, ReadAhead};
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_explain::OptionLabels;
-use aegis_files::secret::FILE_MODE;
 use aegis_ledger::{ERASED, ProposalNo, Statement, Status};
 use aegis_spreadsheets::CsvWriter;
 use aegis_verify::{Epochs, verify_checkpoint};
@@ -31,6 +30,7 @@ use super::ballots::check_ballot;
 use super::folder::ExportFolder;
 use super::lines::{EarlierLines, LineCounts, RecordKind};
 use super::proofs::{ExportTrust, certified, check_listed, invalid};
+use super::writer::ExportWriter;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -60,9 +60,18 @@ pub(super) struct ExportCounts {
     pub(super) without_keys: u64,
 }
 
+/// What an export may have to save of a proposal.
+struct ProposalChanges {
+    record: String,
+    is_changed: bool,
+    /// The files that it may have gained, each with its request.
+    follow_ups: Vec<(String, Target<Raw>)>,
+}
+
 pub(super) struct Exporter<'e> {
     client: &'e Client,
-    folder: ExportFolder<'e>,
+    ahead: ReadAhead,
+    folder: ExportWriter<'e>,
     trust: &'e ExportTrust,
     /// The files of the last finished export. Their proofs were verified then.
     earlier: &'e Manifest,
@@ -88,7 +97,8 @@ impl<'e> Exporter<'e> {
         folder.write(GENESIS, &String::from_utf8_lossy(trust.genesis.bytes()))?;
         Ok(Self {
             client,
-            folder,
+            ahead: ReadAhead::new(client),
+            folder: ExportWriter::open(folder)?,
             trust,
             earlier,
             epochs: None,
@@ -99,17 +109,26 @@ impl<'e> Exporter<'e> {
         })
     }
 
+    /// After a failure, the folder keeps the files that were complete.
     pub(super) async fn run(mut self, console: &mut Console) -> Result<ExportCounts, Failure> {
+        let saved = self.save_all(console).await;
+        saved.and(self.folder.finish()).map(|()| self.counts)
+    }
+
+    async fn save_all(&mut self, console: &mut Console) -> Result<(), Failure> {
         // The decisions come first, so that the later lists have their proposals and voters.
         let list = results::DECISIONS.target().largest_pages();
         let saved = self.merge_list(list, DECISIONS, RecordKind::DECISION, |_| Ok(())).await?;
         (self.counts.decisions, self.counts.lost_decisions) = (saved.listed, saved.lost);
-        let decisions = self.folder.listed::<Decision>(DECISIONS)?;
+        let decisions = self.listed::<Decision>(DECISIONS)?;
         self.save_committees().await?;
-        self.folder.create(PROPOSALS)?;
+        self.folder.with_written(PROPOSALS)?.create(PROPOSALS)?;
+        let is_wanted = |it: &&Decision| {
+            it.certified && it.votes.total <= BALLOTS_AHEAD_MAX && !self.folder.has(&proof_name(it, BUNDLE))
+        };
+        self.ahead.expect(decisions.iter().filter(is_wanted).map(|it| bundle_of(it, first_round(it))));
         let mut progress = console.progress("decisions", self.counts.decisions);
         for (listed, done) in decisions.iter().zip(1..) {
-            self.folder.create(&of_proposal(*listed.proposal_id, ""))?;
             let is_proven = listed.certified && self.save_proof(listed).await?;
             self.counts.unproven += u64::from(!is_proven);
             if self.folder.has(&proof_name(listed, BUNDLE)) {
@@ -124,8 +143,10 @@ impl<'e> Exporter<'e> {
             let page = self.client.read(&target).await?;
             let texts = page.raw_items()?;
             let (proposals, cursor) = page.value.into_parts();
-            for (proposal, text) in proposals.iter().zip(&texts) {
-                self.save_proposal(proposal, text).await?;
+            let changes = Vec::from_iter(proposals.iter().zip(&texts).map(|(it, text)| self.changes_of(it, text)));
+            self.ahead.expect(changes.iter().flat_map(|it| &it.follow_ups).map(|(_, target)| target.clone()));
+            for (proposal, changes) in proposals.iter().zip(changes) {
+                self.save_proposal(proposal, changes).await?;
                 if let Some(row) = decision_row(proposal, &held, |id| OptionLabels::of(proposal).name(id)) {
                     table.row(row);
                 }
@@ -140,13 +161,16 @@ impl<'e> Exporter<'e> {
         let list = agents::LIST.target().largest_pages();
         self.counts.members = self.merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(())).await?.listed;
         let mut table = CsvWriter::new(MEMBER_HEADINGS);
-        self.folder.listed::<Agent>(MEMBERS)?.iter().for_each(|member| table.row(member_row(member)));
+        self.listed::<Agent>(MEMBERS)?.iter().for_each(|member| table.row(member_row(member)));
         self.folder.write(MEMBER_TABLE, &table.for_excel())?;
         self.save_list(governance::DELEGATIONS.target().largest_pages(), DELEGATIONS).await?;
         self.save_list(governance::PARAMETERS.target().largest_pages(), PARAMETERS).await?;
         self.save_checkpoint().await?;
-        self.check_complete(&decisions)?;
-        Ok(self.counts)
+        self.check_complete(&decisions)
+    }
+
+    fn listed<T: DeserializeOwned>(&self, name: &str) -> Result<Vec<T>, Failure> {
+        self.folder.with_written(name)?.listed(name)
     }
 
     /// Fails if the node has left out a file that its list of decisions, newest first, calls for.
@@ -178,7 +202,7 @@ impl<'e> Exporter<'e> {
 
     fn saved_votes(&self, no: ProposalNo) -> Result<Vec<VoteEntry>, Failure> {
         let name = of_proposal(no, VOTES);
-        if self.folder.has(&name) { self.folder.listed(&name) } else { Ok(Vec::new()) }
+        if self.folder.has(&name) { self.listed(&name) } else { Ok(Vec::new()) }
     }
 
     /// Returns false if the node has no proof of a closing, because a later one has replaced it.
@@ -193,16 +217,20 @@ impl<'e> Exporter<'e> {
         if self.folder.has(&bundle) {
             return self.is_proof_of(listed, &self.trust.recount(&path, &path)?);
         }
-        // A proposal that never opened has no round, and a ruling ends a round a second time.
-        for round in [Some(listed.round).filter(|round| *round > 0), None] {
-            let is_saved = match self.client.bundle(listed.proposal_id, round, true).await {
+        // A ruling ends a round a second time.
+        for round in [first_round(listed), None] {
+            let is_saved = match self.ahead.download(&bundle_of(listed, round)).await {
                 Ok(mut stream) => {
-                    let mut download = Download::begin(&path)?;
-                    download.receive(&mut stream, |_| Ok::<_, Failure>(())).await?;
-                    let statement = self.trust.recount(download.path(), &path)?;
-                    let is_listed = self.is_proof_of(listed, &statement)?;
+                    let mut file = self.folder.create()?;
+                    while let Some(piece) = stream.next().await? {
+                        file.write_all(&piece)
+                            .map_err(|error| Failure::context(format!("cannot write {}", path.display()))(error))?;
+                    }
+                    let proven = self.trust.proven(file.path(), &path)?;
+                    let is_listed = self.is_proof_of(listed, &proven.decision().statement)?;
                     if is_listed {
-                        download.keep(FILE_MODE)?;
+                        self.folder.put(&bundle, file)?;
+                        self.folder.write(&of_proposal(*listed.proposal_id, DOCUMENT), proven.document())?;
                         self.folder.remove(&certificate)?;
                     }
                     is_listed
@@ -240,24 +268,33 @@ impl<'e> Exporter<'e> {
         if !self.is_proof_of(listed, &statement)? {
             return Ok(false);
         }
-        self.folder.write(name, &String::from_utf8_lossy(&envelope)).map(|()| true)
+        self.folder.write(name, &envelope).map(|()| true)
     }
 
-    async fn save_proposal(&mut self, proposal: &Proposal, text: &RawValue) -> Result<(), Failure> {
-        let no: ProposalNo = *proposal.proposal_id;
-        let file = |name: &str| of_proposal(no, name);
-        let (record, text) = (file(RECORD), format!("{text}\n"));
-        self.folder.create(&file(""))?;
+    fn changes_of(&self, proposal: &Proposal, text: &RawValue) -> ProposalChanges {
+        let (no, record) = (*proposal.proposal_id, format!("{text}\n"));
+        let is_changed = proposal.status == Status::Voting || !self.folder.contains(&of_proposal(no, RECORD), &record);
+        let [verdict, appeal, report, comments] = follow_ups(no);
+        let verdict = Some(verdict).filter(|(name, _)| is_changed || !self.folder.has(name));
+        let report = proposal.state.executed_at.map(|_| report);
+        ProposalChanges {
+            record,
+            is_changed,
+            follow_ups: verdict.into_iter().chain(report).chain([appeal, comments]).collect(),
+        }
+    }
+
+    async fn save_proposal(&mut self, proposal: &Proposal, changes: ProposalChanges) -> Result<(), Failure> {
+        let file = |name: &str| of_proposal(*proposal.proposal_id, name);
         self.counts.proposals += 1;
-        let is_changed = proposal.status == Status::Voting || !self.folder.contains(&record, &text);
-        self.save_count(proposal, is_changed).await?;
+        self.save_count(proposal, changes.is_changed).await?;
         let document = file(DOCUMENT);
         if !self.save_document(proposal, &document).await? && self.folder.has(&document) {
             self.counts.erased_since += 1;
             return Ok(());
         }
-        self.save_files(follow_ups(no)).await?;
-        self.folder.write(&record, &text)
+        self.save_files(changes.follow_ups).await?;
+        self.folder.write(&file(RECORD), changes.record)
     }
 
     async fn save_meetings(&mut self) -> Result<Vec<MeetingAnswer>, Failure> {
@@ -271,10 +308,9 @@ impl<'e> Exporter<'e> {
 
     async fn save_files(&mut self, files: impl IntoIterator<Item = (String, Target<Raw>)>) -> Result<(), Failure> {
         for (name, target) in files {
-            let answer = self.client.fetch(&target).await;
+            let answer = self.ahead.fetch(&target).await;
             if let Some(answer) = self.permitted(answer)? {
-                name.match_indices('/').try_for_each(|(end, _)| self.folder.create(&name[..end]))?;
-                self.folder.write(&name, &String::from_utf8_lossy(&answer.body))?;
+                self.folder.write(&name, &answer.body)?;
             }
         }
         Ok(())
@@ -314,7 +350,7 @@ impl<'e> Exporter<'e> {
                 self.merge_list(electors, &file(ELECTORS), RecordKind::AGENT, |_| Ok(())).await?;
                 self.save_list(governance::EVIDENCE.of(no).largest_pages(), &file(EVIDENCE)).await?;
                 let results = self.client.fetch(&results::OF_PROPOSAL.of(no)).await?;
-                self.folder.write(&file(RESULTS), &String::from_utf8_lossy(&results.body))?;
+                self.folder.write(&file(RESULTS), &results.body)?;
             }
         }
         Ok(())
@@ -344,12 +380,12 @@ impl<'e> Exporter<'e> {
         let digest = self.certified.get(&proposal.proposal_id).unwrap_or(&proposal.digest);
         // An author can choose this title too.
         let may_be_erased = proposal.title == ERASED;
-        if !may_be_erased && self.folder.has(name) && Digest::of(self.folder.read(name)?) == *digest {
+        if !may_be_erased && self.folder.content(name).is_some_and(|saved| Digest::of(saved) == *digest) {
             return Ok(true);
         }
         let found = existing(self.client.document(proposal.proposal_id).await)?;
         match found.filter(|found| Digest::of(&found.body) == *digest) {
-            Some(found) => self.folder.write(name, &String::from_utf8_lossy(&found.body)).map(|()| true),
+            Some(found) => self.folder.write(name, &found.body).map(|()| true),
             None if may_be_erased => Ok(false),
             None => Err(invalid(&self.folder.path(name), "was not saved, since the node has sent another document")),
         }
@@ -363,7 +399,7 @@ impl<'e> Exporter<'e> {
             let lines = changes.into_iter().map(|it| format!("{}\n", serde_json::Value::from(it)));
             // A restored cluster may have lost a committee whose certificates the folder has.
             let text = String::from_iter(lines);
-            if !self.folder.has(COMMITTEES) || !self.folder.read(COMMITTEES)?.starts_with(text.as_bytes()) {
+            if self.folder.content(COMMITTEES).is_none_or(|saved| !saved.starts_with(text.as_bytes())) {
                 self.folder.write(COMMITTEES, &text)?;
             }
         }
@@ -382,7 +418,7 @@ impl<'e> Exporter<'e> {
         };
         let refused = |fault| Failure::context("the node's checkpoint")(fault).ending(Exit::Negative);
         verify_checkpoint(epochs, &note).map_err(refused)?;
-        self.folder.write(CHECKPOINT, &String::from_utf8_lossy(&note))
+        self.folder.write(CHECKPOINT, &note)
     }
 
     /// Replaces a short list with the node's.
@@ -402,26 +438,34 @@ impl<'e> Exporter<'e> {
     ) -> Result<LineCounts, Failure> {
         let path = self.folder.path(name);
         let unwritten = || Failure::context(format!("cannot write {}", path.display()));
-        let saved = self.folder.has(name).then(|| self.folder.lines(name)).transpose()?;
-        let mut earlier = EarlierLines::new(kind, saved.unwrap_or_default()).map_err(self.folder.invalid(name))?;
-        let download = Download::begin_replacing(&path)?;
-        let (mut file, mut next) = (BufWriter::new(download.file()?), Some(list.clone()));
+        let folder = self.folder.with_written(name)?;
+        let saved = folder.has(name).then(|| folder.lines(name)).transpose()?;
+        let mut earlier = EarlierLines::new(kind, saved.unwrap_or_default()).map_err(folder.invalid(name))?;
+        let (mut file, mut next) = (BufWriter::new(self.folder.create()?), Some(list.clone()));
         while let Some(target) = next {
             let page = self.client.read(&target).await?;
             for item in page.raw_items()? {
-                let line = earlier.merge(&item).map_err(self.folder.invalid(name))?;
+                let line = earlier.merge(&item).map_err(folder.invalid(name))?;
                 writeln!(file, "{line}").map_err(unwritten())?;
             }
             let (items, cursor) = page.value.into_parts();
             items.iter().try_for_each(&mut check)?;
             next = cursor.map(|cursor| list.clone().with("cursor", cursor));
         }
-        let (lost, counts) = earlier.finish().map_err(self.folder.invalid(name))?;
+        let (lost, counts) = earlier.finish().map_err(folder.invalid(name))?;
         let written = lost.iter().try_for_each(|line| writeln!(file, "{line}"));
-        written.and_then(|()| file.flush()).map_err(unwritten())?;
-        download.keep(FILE_MODE)?;
+        self.folder.put(name, written.and_then(|()| Ok(file.into_inner()?)).map_err(unwritten())?)?;
         Ok(counts)
     }
+}
+
+/// A proposal that never opened has no round.
+fn first_round(listed: &Decision) -> Option<u32> {
+    Some(listed.round).filter(|round| *round > 0)
+}
+
+fn bundle_of(listed: &Decision, round: Option<u32>) -> Target<Raw> {
+    results::BUNDLE.of(listed.proposal_id).with_some("round", round).with("justifications", true)
 }
 
 /// Returns `None` if the node has no such thing.

@@ -5,6 +5,7 @@ mod download;
 pub(crate) mod folder;
 mod lines;
 pub(crate) mod proofs;
+mod writer;
 
 use std::path::PathBuf;
 
@@ -114,14 +115,12 @@ pub(crate) async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTr
         let what = format!("the node belongs to another cluster than {}", path.display());
         return Err(Failure::say(Exit::Negative, what));
     }
-    Ok(ExportTrust {
-        foundings: trusted::read_foundings(&args.accept_founding, &genesis)?,
-        genesis,
-        space: match args.name.as_str() {
-            DEFAULT_SPACE => None,
-            _ => Some(client.space_named(&args.name).await?.value.id),
-        },
-    })
+    let foundings = trusted::read_foundings(&args.accept_founding, &genesis)?;
+    let space = match args.name.as_str() {
+        DEFAULT_SPACE => None,
+        _ => Some(client.space_named(&args.name).await?.value.id),
+    };
+    Ok(ExportTrust::new(genesis, foundings, space))
 }
 
 /// Creates the folder, or checks that it has an export of the same space. Returns the files that an earlier export has

@@ -6,7 +6,7 @@ use aegis_answers::results::Decision;
 use aegis_client::{Client, trusted};
 use aegis_crypto::Certificate;
 use aegis_ledger::{Document, Founding, Genesis, SpaceId, Statement};
-use aegis_verify::{BundleFile, Check, Checks, EpochError, Epochs, Pin, VerifyError};
+use aegis_verify::{BundleVerifier, EpochError, Epochs, ProvenBundle, VerifyError};
 
 use crate::connection::verification::{VerifiedFiles, unknown_committee, unknown_epoch};
 use crate::terminal::failure::{Exit, Failure};
@@ -16,9 +16,14 @@ pub(crate) struct ExportTrust {
     pub(crate) genesis: Genesis,
     pub(crate) foundings: Vec<Founding>,
     pub(crate) space: Option<SpaceId>,
+    verifier: BundleVerifier,
 }
 
 impl ExportTrust {
+    pub(crate) fn new(genesis: Genesis, foundings: Vec<Founding>, space: Option<SpaceId>) -> Self {
+        Self { verifier: BundleVerifier::new(genesis.clone(), foundings.clone()), genesis, foundings, space }
+    }
+
     /// Asks the node only if the trusted files show no committee.
     pub(crate) async fn has_committee(&self, client: &Client) -> Result<bool, Failure> {
         Ok(!self.foundings.is_empty() || client.has_committee(&self.genesis).await?)
@@ -32,20 +37,18 @@ impl ExportTrust {
 
     /// Recounts a bundle, and returns its certified statement. Messages call the file `shown`.
     pub(crate) fn recount(&self, bundle: &Path, shown: &Path) -> Result<Statement, Failure> {
-        let (file, mut made) = (trusted::open_bundle(bundle)?, Vec::<Check>::new());
-        let checks = &mut Checks::new(&mut made);
-        let proven = BundleFile::open(checks, file).and_then(|bundle| {
-            let genesis = bundle.genesis(checks, Pin::Genesis(&self.genesis))?;
-            let proven = bundle.recount(checks, &genesis, self.foundings.clone())?;
-            proven.check_log(checks).map(|()| proven)
-        });
+        Ok(self.proven(bundle, shown)?.decision().statement.clone())
+    }
+
+    pub(crate) fn proven(&self, bundle: &Path, shown: &Path) -> Result<ProvenBundle, Failure> {
+        let proven = self.verifier.verify(trusted::open_bundle(bundle)?);
         let files = VerifiedFiles { verified: shown, genesis: None };
         let proven = proven.map_err(|error| match error {
             VerifyError::OtherGenesis { .. } => invalid(shown, "belongs to another cluster"),
             error => files.failure(error).noting(&format!("the file is {}", shown.display())),
         })?;
         if Document::parse(proven.document()).is_ok_and(|it| it.space == self.space) {
-            Ok(proven.decision().statement.clone())
+            Ok(proven)
         } else {
             Err(invalid(shown, "belongs to another space"))
         }

@@ -79,7 +79,8 @@ fn check(
             format!("the export belongs to cluster {}, but the genesis document to another one", head.cluster_id);
         return Err(Failure::say(Exit::Failed, what));
     }
-    let trust = ExportTrust { foundings: trusted::read_foundings(foundings, &genesis)?, genesis, space: head.space_id };
+    let foundings = trusted::read_foundings(foundings, &genesis)?;
+    let trust = ExportTrust::new(genesis, foundings, head.space_id);
     let changes = folder.has(COMMITTEES).then(|| folder.lines(COMMITTEES));
     let epochs = changes.map(|changes| trust.epochs(&changes?)).transpose()?;
     let mut proven = check_proofs(folder, &manifest, &trust, epochs.as_ref())?;

@@ -2,9 +2,9 @@
 
 use aegis_answers::approvals::{ApprovalDetails, ApprovalSelection};
 use aegis_client::Client;
+use aegis_client::answering::read_all;
 use aegis_ledger::AgentId;
 
-use super::read_all;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};

@@ -14,7 +14,6 @@ use super::reply::{Caching, JSON, MirrorReply, ReplyResult, TEXT, internal, refu
 use super::route::{ClosingFile, DataRoute, ListRange};
 use crate::metrics;
 use crate::problem::try_later;
-use crate::store::disk;
 use crate::store::incarnation::IncarnationCopy;
 use crate::store::records::{ClosingContent, MissingBundle, StoredClosing};
 use crate::tiles::origin_hash;
@@ -185,8 +184,12 @@ impl CopyReader {
         let gone = |code| refusal(StatusCode::GONE, code, why);
         match closing.content {
             ClosingContent::Recounted(_) => {
-                let path = self.state.current.closings.bundle_path(closing.listed.ordinal);
-                let file = disk::open_if_there(&path)?.ok_or_else(|| not_yet("the bundle is being removed"))?;
+                let file = self
+                    .state
+                    .current
+                    .closings
+                    .open_bundle(closing.listed.ordinal)?
+                    .ok_or_else(|| not_yet("the bundle is being removed"))?;
                 MirrorReply::bundle(file).map_err(|error| internal(&error))
             }
             ClosingContent::Waiting => Err(not_yet(why)),

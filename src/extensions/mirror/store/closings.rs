@@ -1,11 +1,12 @@
 //! The closings of an incarnation, with their bundles and their proposals.
 
+use std::fs::File;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::Time;
 use aegis_ledger::{ProposalNo, VerdictFile};
 
-use super::disk::{self, FileResult, Incoming};
+use super::disk::{FileResult, Incoming};
 use super::records::{ClosingContent, ClosingCounts, MirroredProposal, NO_TITLE, StoredClosing, WantedVerdict};
 use super::shelf::{Shelf, ShelfNumbers};
 
@@ -48,6 +49,10 @@ impl ClosingRecords {
         self.closings.get(ordinal)
     }
 
+    pub(crate) fn has(&self, ordinal: u64) -> bool {
+        self.closings.path(ordinal, ".json").exists()
+    }
+
     pub(crate) fn ascending(&self) -> FileResult<ShelfNumbers> {
         self.closings.ascending()
     }
@@ -60,6 +65,10 @@ impl ClosingRecords {
 
     pub(crate) fn bundle_path(&self, ordinal: u64) -> PathBuf {
         self.closings.path(ordinal, ".bundle.json")
+    }
+
+    pub(crate) fn open_bundle(&self, ordinal: u64) -> FileResult<Option<File>> {
+        self.closings.incoming.open_file(&self.bundle_path(ordinal))
     }
 
     pub(crate) fn proposal(&self, no: ProposalNo) -> FileResult<MirroredProposal> {
@@ -96,7 +105,8 @@ impl ClosingRecords {
     /// Removes the bundle and the title of a closing. `content` says why.
     pub(crate) fn remove_text(&mut self, mut closing: StoredClosing, content: ClosingContent) -> FileResult<()> {
         // This comes first, since it makes room on a full disk.
-        disk::remove(&self.bundle_path(closing.listed.ordinal))?;
+        self.closings.incoming.remove(&self.bundle_path(closing.listed.ordinal))?;
+        self.closings.incoming.commit()?;
         NO_TITLE.clone_into(&mut closing.listed.title);
         self.update(closing, content)
     }
@@ -123,7 +133,7 @@ impl ClosingRecords {
 
     /// Removes a closing with its certificate.
     pub(crate) fn remove(&mut self, closing: &StoredClosing) -> FileResult<()> {
-        disk::remove(&self.bundle_path(closing.listed.ordinal))?;
+        self.closings.incoming.remove(&self.bundle_path(closing.listed.ordinal))?;
         self.closings.remove(closing.listed.ordinal)?;
         let count = self.counts.of(&closing.content);
         *count = count.saturating_sub(1);

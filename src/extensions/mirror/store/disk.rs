@@ -1,12 +1,13 @@
 //! Durable changes of files.
 
-use std::fs::{self, File, Permissions};
-use std::io::{self, ErrorKind, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
+use std::fs::{self, File};
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use aegis_files::secret::{self, parent, sync_parent};
+use aegis_files::batch::FileBatch;
+use aegis_files::secret::{parent, sync_parent};
+use aegis_locks::Mutex;
 use rustix::io::Errno;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -41,42 +42,72 @@ impl MirrorFileError {
     }
 }
 
-/// The folder in which files are written before they get their names. A crash therefore leaves no text in a place where
-/// an erasure would miss it.
+/// Changes the files of the copy. A change is durable at once, unless it is part of a [batch](Self::begin_item).
 #[derive(Clone, Debug)]
-pub(crate) struct Incoming(Arc<Path>);
+pub(crate) struct Incoming(Arc<Mutex<IncomingState>>);
+
+#[derive(Debug)]
+struct IncomingState {
+    folder: PathBuf,
+    batch: FileBatch,
+    is_batching: bool,
+}
 
 impl Incoming {
-    /// Creates the folder, or removes what a crash has left in it.
     pub(crate) fn open(path: &Path) -> FileResult<Self> {
-        create_folder(path)?;
-        for name in names_in(path)? {
-            remove(&path.join(name))?;
-        }
-        Ok(Self(path.into()))
+        let batch = FileBatch::open(path, FILE_MODE).map_err(MirrorFileError::at(path))?;
+        Ok(Self(Arc::new(Mutex::new(IncomingState { folder: path.to_owned(), batch, is_batching: false }))))
     }
 
     /// Creates a file that is removed when it is dropped.
     pub(crate) fn create(&self) -> FileResult<NamedTempFile> {
-        let file = NamedTempFile::new_in(&self.0).map_err(MirrorFileError::at(&self.0))?;
-        let mode = Permissions::from_mode(FILE_MODE);
-        fs::set_permissions(file.path(), mode).map_err(MirrorFileError::at(file.path()))?;
-        Ok(file)
+        let state = self.0.lock();
+        state.batch.create().map_err(MirrorFileError::at(&state.folder))
+    }
+
+    /// Lets the next changes wait for [`commit`](Self::commit). They keep their order, and lists of files lack them until then.
+    pub(crate) fn begin_item(&self) {
+        let mut state = self.0.lock();
+        state.is_batching = true;
+        state.batch.begin_item();
+    }
+
+    pub(crate) fn commit(&self) -> FileResult<()> {
+        let mut state = self.0.lock();
+        state.is_batching = false;
+        state.batch.commit().map_err(MirrorFileError::at(&state.folder))
+    }
+
+    fn change(&self, path: &Path, change: impl FnOnce(&mut FileBatch) -> io::Result<()>) -> FileResult<()> {
+        let mut state = self.0.lock();
+        let changed = change(&mut state.batch);
+        changed
+            .and_then(|()| if state.is_batching { Ok(()) } else { state.batch.commit() })
+            .map_err(MirrorFileError::at(path))
     }
 
     /// Creates or replaces a file. Readers see the old content or the new one, never a part.
     pub(crate) fn write_json(&self, path: &Path, value: &impl Serialize) -> FileResult<()> {
         let bytes = serde_json::to_vec(value).map_err(MirrorFileError::at(path))?;
-        let mut file = self.create()?;
-        file.write_all(&bytes).map_err(MirrorFileError::at(path))?;
-        persist(file, path)
+        self.change(path, |batch| batch.write(path, &bytes))
     }
-}
 
-/// Gives a new file its name, and makes both durable.
-pub(crate) fn persist(file: NamedTempFile, path: &Path) -> FileResult<()> {
-    create_folder(parent(path))?;
-    secret::persist(file, path).map_err(MirrorFileError::at(path))
+    pub(crate) fn persist(&self, file: NamedTempFile, path: &Path) -> FileResult<()> {
+        self.change(path, |batch| batch.put(path, file))
+    }
+
+    pub(crate) fn remove(&self, path: &Path) -> FileResult<()> {
+        self.change(path, |batch| batch.remove(path))
+    }
+
+    /// Opens a file with its newest content, if it exists.
+    pub(crate) fn open_file(&self, path: &Path) -> FileResult<Option<File>> {
+        self.0.lock().batch.location(path).map_or(Ok(None), open_if_there)
+    }
+
+    pub(crate) fn read_json<T: DeserializeOwned>(&self, path: &Path) -> FileResult<Option<T>> {
+        self.open_file(path)?.map(|file| parsed(path, file)).transpose()
+    }
 }
 
 /// Creates a folder and those above it, unless they exist.
@@ -101,14 +132,12 @@ pub(crate) fn open_if_there(path: &Path) -> FileResult<Option<File>> {
 }
 
 pub(crate) fn read_json<T: DeserializeOwned>(path: &Path) -> FileResult<Option<T>> {
-    let value = if_there(path, fs::read(path))?.map(|bytes| serde_json::from_slice(&bytes));
-    value.transpose().map_err(MirrorFileError::at(path))
+    open_if_there(path)?.map(|file| parsed(path, file)).transpose()
 }
 
-/// Removes a file for good, if it exists.
-pub(crate) fn remove(path: &Path) -> FileResult<()> {
-    let removed = fs::remove_file(path).and_then(|()| sync_parent(path));
-    if_there(path, removed).map(drop)
+fn parsed<T: DeserializeOwned>(path: &Path, file: File) -> FileResult<T> {
+    let text = io::read_to_string(file).map_err(MirrorFileError::at(path))?;
+    serde_json::from_str(&text).map_err(MirrorFileError::at(path))
 }
 
 /// The names in a folder. A folder that does not exist has none.

@@ -82,11 +82,12 @@ impl IncarnationCopy {
         counts
     }
 
-    /// Changes the position, on disk first.
+    /// Changes the position, on disk first, and after all files that it covers.
     pub(crate) fn save(&mut self, change: impl FnOnce(&mut SyncPosition)) -> FileResult<()> {
         let mut position = self.position.clone();
         change(&mut position);
         let path = self.root.join(POSITION);
+        self.incoming.commit()?;
         self.incoming.write_json(&path, &position)?;
         self.position = position;
         Ok(())

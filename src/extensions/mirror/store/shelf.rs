@@ -16,7 +16,7 @@ const EXTENSION: &str = ".json";
 #[derive(Debug)]
 pub(crate) struct Shelf<T> {
     root: Arc<Path>,
-    incoming: Incoming,
+    pub(super) incoming: Incoming,
     records: PhantomData<fn() -> T>,
 }
 
@@ -38,7 +38,7 @@ impl<T> Shelf<T> {
     }
 
     pub(crate) fn remove(&self, number: u64) -> FileResult<()> {
-        disk::remove(&self.path(number, EXTENSION))
+        self.incoming.remove(&self.path(number, EXTENSION))
     }
 
     pub(crate) fn ascending(&self) -> FileResult<ShelfNumbers> {
@@ -53,7 +53,7 @@ impl<T> Shelf<T> {
 
 impl<T: Serialize + DeserializeOwned> Shelf<T> {
     pub(crate) fn get(&self, number: u64) -> FileResult<Option<T>> {
-        disk::read_json(&self.path(number, EXTENSION))
+        self.incoming.read_json(&self.path(number, EXTENSION))
     }
 
     pub(crate) fn put(&self, number: u64, record: &T) -> FileResult<()> {
@@ -92,6 +92,12 @@ impl ShelfNumbers {
             self.numbers = numbers_in(&folder, EXTENSION, self.down_from)?;
         }
         Ok(self.numbers.pop_if(|number| wanted(*number)))
+    }
+
+    /// Returns the next numbers, at most `count`; `None` at the end.
+    pub(crate) fn next_batch(&mut self, count: usize) -> FileResult<Option<Vec<u64>>> {
+        let numbers = self.take(count).collect::<FileResult<Vec<_>>>()?;
+        Ok(Some(numbers).filter(|numbers| !numbers.is_empty()))
     }
 }
 

@@ -10,9 +10,10 @@ use aegis_answers::proposals::ProposalState;
 use aegis_answers::results::{Decision, ProposalResults};
 use aegis_answers::{Raw, Target};
 use aegis_client::ClientError;
+use aegis_client::read_ahead::BALLOTS_AHEAD_MAX;
 use aegis_crypto::merkle::inclusion_proof;
 use aegis_ledger::{Document, Statement};
-use aegis_verify::{BundleFile, Check, Checks, Pin, ProvenBundle, VerifyError};
+use aegis_verify::{ProvenBundle, VerifyError};
 use aegis_web::ProvenResult;
 use serde_json::value::RawValue;
 use tempfile::NamedTempFile;
@@ -20,7 +21,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::certificates::replaces;
 use super::error::{FirstError, SyncError, SyncResult, with_causes};
-use super::follower::Follower;
+use super::follower::{BATCH_ITEMS_MAX, Follower};
 use super::intake::{self, IntakeError, IntakeLimits};
 use super::neighbours::{BundleOffers, PieceReader};
 use super::source::{SourceServer, is_not_found};
@@ -51,29 +52,41 @@ impl Follower {
         let queue = self.state.current.closings.queue.clone();
         let total = self.state.current.counts().waiting;
         let (mut offers, mut failed) = (self.bundle_offers(), FirstError::default());
-        for ordinal in queue.ascending()? {
-            let ordinal = ordinal?;
-            self.network.check_running()?;
-            let is_finished = match self.state.current.closings.get(ordinal)? {
-                Some(closing) => match self.work_on(closing, servers, &mut offers) {
-                    Err(error @ SyncError::Source(ClientError::Unreachable { .. })) => {
-                        return Err(error);
-                    }
-                    // The closing may have become private, which only the whole list shows.
-                    Err(SyncError::Source(error)) if is_not_found(&error) => {
-                        self.reread_at = Instant::now();
-                        failed.keep(Err(error.into()))?.unwrap_or(false)
-                    }
-                    result => failed.keep(result)?.unwrap_or(false),
-                },
-                // The mirror crashed before it stored the closing. The list will show it again.
-                None => true,
+        let mut ordinals = queue.ascending()?;
+        while let Some(ordinals) = ordinals.next_batch(BATCH_ITEMS_MAX)? {
+            let closings = ordinals.iter().map(|ordinal| self.state.current.closings.get(*ordinal));
+            let closings = closings.collect::<FileResult<Vec<_>>>()?;
+            let is_small = |it: &&StoredClosing| {
+                matches!(it.content, ClosingContent::Waiting) && it.listed.votes.total <= BALLOTS_AHEAD_MAX
             };
-            if is_finished {
-                queue.remove(ordinal)?;
+            // Neighbours are asked first, to spare the source.
+            let wanted = closings
+                .iter()
+                .flatten()
+                .filter(|it| is_small(it) && offers.is_empty() && self.state.former.is_empty());
+            servers[0].ahead.expect(wanted.filter_map(|closing| Some(servers[0].bundles(closing.statement()?).0)));
+            // A large bundle takes long enough for syncs and a report of its own.
+            let items = Vec::from_iter(ordinals.into_iter().zip(closings));
+            for batch in items.split_inclusive(|(_, closing)| {
+                !closing.as_ref().is_some_and(|it| it.listed.votes.total <= BALLOTS_AHEAD_MAX)
+            }) {
+                self.in_batch(batch, |follower, (ordinal, closing)| {
+                    // If it is missing, the mirror crashed before it stored the closing. The list will show it again.
+                    let worked = closing.clone().map_or(Ok(true), |it| follower.work_on(it, servers, &mut offers));
+                    match &worked {
+                        Err(SyncError::Source(ClientError::Unreachable { .. })) => return worked.map(drop),
+                        // The closing may have become private, which only the whole list shows.
+                        Err(SyncError::Source(error)) if is_not_found(error) => follower.reread_at = Instant::now(),
+                        _ => {}
+                    }
+                    if failed.keep(worked)? == Some(true) {
+                        queue.remove(*ordinal)?;
+                    }
+                    Ok(())
+                })?;
+                let done = total.saturating_sub(self.state.current.counts().waiting);
+                self.report_progress("bundles", done, total);
             }
-            let done = total.saturating_sub(self.state.current.counts().waiting);
-            self.report_progress("bundles", done, total);
         }
         failed.finish()
     }
@@ -139,7 +152,7 @@ impl Follower {
             .and_then(|old| io::copy(&mut old.take(stored.tail_at), file.as_file_mut()))
             .and_then(|_| file.write_all(tail.as_bytes()));
         copied.map_err(MirrorFileError::at(&path))?;
-        disk::persist(file, &path)?;
+        self.folder.incoming.persist(file, &path)?;
         let mut stored = stored.clone();
         stored.has_checkpoint = true;
         let closings = &mut self.state.current.closings;
@@ -169,7 +182,7 @@ impl Follower {
             Err(ClosingContent::Erased) => closings.remove_text(closing, ClosingContent::Erased),
             Err(content) => closings.update(closing, content),
             Ok(RecountedFile { file, title, stored }) => {
-                disk::persist(file, &closings.bundle_path(closing.listed.ordinal))?;
+                self.folder.incoming.persist(file, &closings.bundle_path(closing.listed.ordinal))?;
                 closing.listed.title = title;
                 closing.listed.votes = stored.result.state.votes;
                 closings.update(closing, ClosingContent::Recounted(Box::new(stored)))
@@ -260,7 +273,7 @@ impl Follower {
         target: &Target<Raw>,
     ) -> SyncResult<Result<RecountedFile, ClosingContent>> {
         let missing = ClosingContent::Missing;
-        let mut stream = match self.network.wait(server.client.download(target))? {
+        let mut stream = match self.network.wait(server.ahead.download(target))? {
             Ok(stream) => stream,
             Err(error) => {
                 return Ok(Err(match error.refusal() {
@@ -324,14 +337,7 @@ impl Follower {
             file: file.reopen().map_err(MirrorFileError::at(file.path()))?,
             stop: self.network.stop.clone(),
         };
-        let mut report: Vec<Check> = Vec::new();
-        let checks = &mut Checks::new(&mut report);
-        let proven = BundleFile::open(checks, reader).and_then(|bundle| {
-            let genesis = bundle.genesis(checks, Pin::Genesis(&self.settings.genesis))?;
-            let proven = bundle.recount(checks, &genesis, self.settings.foundings.clone())?;
-            proven.check_log(checks).map(|()| proven)
-        });
-        let proven = match proven {
+        let proven = match self.verifier.verify(reader) {
             Err(VerifyError::Unreadable(error)) if !self.network.stop.is_cancelled() => {
                 return Err(MirrorFileError::at(file.path())(error));
             }

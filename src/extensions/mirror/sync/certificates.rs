@@ -30,7 +30,7 @@ impl Follower {
     pub(super) fn fetch_certificate(&self, server: &SourceServer, listed: &Decision) -> SyncResult<CertificateAnswer> {
         let mut answer = CertificateAnswer::Absent;
         for target in server.certificates(listed) {
-            let envelope = match self.network.wait(server.client.fetch(&target))? {
+            let envelope = match self.network.wait(server.ahead.fetch(&target))? {
                 Ok(fetched) => fetched.body,
                 Err(error) if is_not_found(&error) || error.refusal() == Some("superseded") => {
                     continue;

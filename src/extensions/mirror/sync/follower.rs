@@ -5,7 +5,7 @@ use std::time::Instant;
 
 use aegis_crypto::SecretKey;
 use aegis_crypto::note::NoteKey;
-use aegis_verify::Epochs;
+use aegis_verify::{BundleVerifier, Epochs};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
@@ -17,6 +17,8 @@ use crate::state::{CopyState, SyncProgress};
 use crate::store::folder::MirrorFolder;
 use crate::store::tree::TreeGrowth;
 
+/// The most closings whose files become durable together.
+pub(super) const BATCH_ITEMS_MAX: usize = 256;
 /// A step with fewer items than this shows no progress.
 const PROGRESS_ITEMS_MIN: u64 = 10;
 
@@ -24,6 +26,7 @@ pub(crate) struct Follower {
     pub(crate) settings: Arc<MirrorSettings>,
     /// The committees that are trusted without a certificate.
     pub(crate) first: Epochs,
+    pub(crate) verifier: BundleVerifier,
     pub(crate) folder: MirrorFolder,
     pub(crate) cosigner: (NoteKey, SecretKey),
     pub(crate) gossip: GossipHandle,
@@ -77,6 +80,21 @@ impl Follower {
     /// Finds out which neighbours answer, and compares the checkpoint with theirs.
     pub(crate) fn exchange_with_neighbours(&self) -> SyncResult<()> {
         self.network.wait(self.gossip.exchange_with_all())
+    }
+
+    /// Works on some items, whose changes become durable together. The caller reports them afterwards.
+    pub(super) fn in_batch<T>(
+        &mut self,
+        items: impl IntoIterator<Item = T>,
+        mut work: impl FnMut(&mut Self, T) -> SyncResult<()>,
+    ) -> SyncResult<()> {
+        let done = items.into_iter().try_for_each(|item| {
+            self.network.check_running()?;
+            self.folder.incoming.begin_item();
+            work(self, item)
+        });
+        self.folder.incoming.commit()?;
+        done
     }
 
     pub(super) fn report_progress(&mut self, what: &'static str, done: u64, total: u64) {

@@ -9,7 +9,7 @@ use aegis_verify::SignedHistory;
 
 use super::certificates::{CertificateAnswer, check_listed};
 use super::error::SyncResult;
-use super::follower::Follower;
+use super::follower::{BATCH_ITEMS_MAX, Follower};
 use super::source::SourceServer;
 use crate::store::disk::FileResult;
 use crate::store::records::{ClosingContent, MissingBundle, NO_TITLE, StoredCertificate, StoredClosing};
@@ -45,17 +45,15 @@ impl Follower {
         let (stored, total) = (copy.closings.counts().total(), top.saturating_sub(floor));
         let cursors = self.walk_back(server, &newest, cursor, floor)?;
         for (place, cursor) in cursors.iter().enumerate().rev() {
-            for listed in self.read_until(server, cursor, cursors.get(place + 1), floor)? {
-                self.take(server, listed, &mut reading)?;
+            for listed in self.read_until(server, cursor, cursors.get(place + 1), floor)?.chunks(BATCH_ITEMS_MAX) {
+                self.take_all(server, listed, &mut reading)?;
                 // A sync that finds nothing new shows no progress.
                 if self.state.current.closings.counts().total() > stored {
                     self.report_progress("certificates", reading.last - floor, total);
                 }
             }
         }
-        for listed in newest.into_iter().rev() {
-            self.take(server, listed, &mut reading)?;
-        }
+        self.take_all(server, &Vec::from_iter(newest.into_iter().rev()), &mut reading)?;
         self.state.progress = None;
         self.withdraw_unlisted(server, u64::MAX, &mut reading)?;
         self.save_reading(&reading, rereads)?;
@@ -124,12 +122,21 @@ impl Follower {
         Ok(())
     }
 
+    fn take_all(&mut self, server: &SourceServer, all: &[Decision], reading: &mut ListReading) -> SyncResult<()> {
+        let closings = &self.state.current.closings;
+        let new =
+            all.iter().filter(|it| it.certified && it.ordinal >= self.first_certified() && !closings.has(it.ordinal));
+        server.ahead.expect(new.filter_map(|listed| server.certificates(listed).next()));
+        let taken = self.in_batch(all, |follower, listed| follower.take(server, listed.clone(), reading));
+        server.ahead.expect([]);
+        taken
+    }
+
     fn take(&mut self, server: &SourceServer, listed: Decision, reading: &mut ListReading) -> SyncResult<()> {
         let ordinal = listed.ordinal;
         if ordinal <= reading.last {
             return Ok(());
         }
-        self.network.check_running()?;
         self.withdraw_unlisted(server, ordinal, reading)?;
         reading.last = ordinal;
         let is_certified = listed.certified;

@@ -122,6 +122,10 @@ pub(super) struct BundleOffers {
 }
 
 impl BundleOffers {
+    pub(super) const fn is_empty(&self) -> bool {
+        self.neighbours.is_empty()
+    }
+
     pub(super) const fn begin(&mut self) {
         self.asked = 0;
     }

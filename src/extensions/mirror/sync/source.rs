@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::time::Duration;
 
 use aegis_answers::{Page, Raw, Target, results};
+use aegis_client::read_ahead::ReadAhead;
 use aegis_client::{Answer, Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_ledger::Statement;
@@ -22,6 +23,7 @@ const FIRST_PAGE_ITEMS: usize = 16;
 pub(super) struct SourceServer {
     pub(super) endpoint: String,
     pub(super) client: Client,
+    pub(super) ahead: ReadAhead,
     /// The ordinal up to which a mirror's list is complete. `None` for a node.
     pub(super) listed_through: Option<u64>,
     pub(super) incarnation: u64,
@@ -41,6 +43,7 @@ impl SourceServer {
             Ok(Answer { value: status, .. }) => {
                 let server = Self {
                     endpoint,
+                    ahead: ReadAhead::new(&client),
                     client,
                     listed_through: None,
                     incarnation: status.incarnation,
@@ -60,6 +63,7 @@ impl SourceServer {
                 }
                 let server = Self {
                     endpoint,
+                    ahead: ReadAhead::new(&client),
                     client,
                     listed_through: Some(status.listed_through),
                     incarnation: status.incarnation,

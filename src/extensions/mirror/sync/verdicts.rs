@@ -6,7 +6,7 @@ use aegis_verify::{ProvenVerdict, VerdictTrust};
 use jiff::{SignedDuration, Timestamp};
 
 use super::error::{FirstError, SyncResult};
-use super::follower::Follower;
+use super::follower::{BATCH_ITEMS_MAX, Follower};
 use super::source::{SourceServer, is_not_found};
 use crate::store::records::WantedVerdict;
 
@@ -15,27 +15,29 @@ const PAUSE_DIVISOR: i32 = 8;
 const PAUSE_MAX: SignedDuration = SignedDuration::from_hours(1);
 
 impl Follower {
-    pub(super) fn fetch_verdicts(&self, server: &SourceServer) -> SyncResult<()> {
-        let (wanted, mut failed) = (&self.state.current.closings.wanted_verdicts, FirstError::default());
-        for no in wanted.ascending()? {
-            let (no, now) = (no?, Timestamp::now());
-            self.network.check_running()?;
-            let Some(WantedVerdict { since, .. }) = wanted.get(no)?.filter(|it| it.next <= now) else {
-                continue;
-            };
-            if failed.keep(self.fetch_verdict(server, ProposalNo(no)))? == Some(true) {
-                wanted.remove(no)?;
-            } else {
-                let pause = (now.duration_since(since) / PAUSE_DIVISOR).min(PAUSE_MAX);
-                wanted.put(no, &WantedVerdict { since, next: now + pause })?;
+    pub(super) fn fetch_verdicts(&mut self, server: &SourceServer) -> SyncResult<()> {
+        let (wanted, mut failed) = (self.state.current.closings.wanted_verdicts.clone(), FirstError::default());
+        let mut numbers = wanted.ascending()?;
+        while let Some(numbers) = numbers.next_batch(BATCH_ITEMS_MAX)? {
+            let (mut due, now) = (Vec::new(), Timestamp::now());
+            for no in numbers {
+                due.extend(wanted.get(no)?.filter(|it| it.next <= now).map(|it| (ProposalNo(no), it.since)));
             }
+            server.ahead.expect(due.iter().map(|(no, _)| results::VERDICT.of(no)));
+            self.in_batch(due, |follower, (no, since)| {
+                if failed.keep(follower.fetch_verdict(server, no))? == Some(true) {
+                    return Ok(wanted.remove(no.0)?);
+                }
+                let pause = (now.duration_since(since) / PAUSE_DIVISOR).min(PAUSE_MAX);
+                Ok(wanted.put(no.0, &WantedVerdict { since, next: now + pause })?)
+            })?;
         }
         failed.finish()
     }
 
     /// Returns false if the verdict may still come.
     fn fetch_verdict(&self, server: &SourceServer, no: ProposalNo) -> SyncResult<bool> {
-        let body = match self.network.wait(server.client.fetch(&results::VERDICT.of(no)))? {
+        let body = match self.network.wait(server.ahead.fetch(&results::VERDICT.of(no)))? {
             Ok(answer) => answer.body,
             Err(error) if is_not_found(&error) => return Ok(false),
             Err(error) if error.refusal() == Some(ProblemCode::NoVerdict.as_str()) => return Ok(true),

@@ -105,7 +105,7 @@ impl ProposalWorld {
                 conduct: Conduct::default(),
                 key_stock: Default::default(),
                 signers: Default::default(),
-                is_index_complete: false,
+                complete_indexes: Default::default(),
                 chores: 0..0,
                 tree: Frontier::default(),
                 signatures: Signatures::default(),

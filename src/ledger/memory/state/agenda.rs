@@ -22,6 +22,8 @@ pub(crate) struct OpenProposal {
 pub(crate) struct Agenda {
     open: BTreeMap<ProposalNo, OpenProposal>,
     due: BTreeSet<(LedgerTime, ProposalNo)>,
+    /// The proposals that are not decided. Most open ones are, and wait for the end of their appeal window or delay.
+    active: BTreeSet<ProposalNo>,
     /// The spaces of the open proposals outside of `default`.
     spaces: BTreeMap<ProposalNo, SpaceId>,
     /// The number of open proposals with a [slow count](OpenProposal::has_slow_count).
@@ -68,6 +70,7 @@ impl Agenda {
 
     fn insert(&mut self, proposal: OpenProposal) {
         self.due.extend(proposal.record.due());
+        self.active.extend(proposal.record.status.is_active().then_some(proposal.record.no));
         self.slow_counts = self.slow_counts.saturating_add(proposal.has_slow_count().into());
         self.open.insert(proposal.record.no, proposal);
     }
@@ -93,6 +96,7 @@ impl Agenda {
 
     fn forget(&mut self, no: ProposalNo) -> Option<OpenProposal> {
         let proposal = self.open.remove(&no)?;
+        self.active.remove(&no);
         self.slow_counts = self.slow_counts.saturating_sub(proposal.has_slow_count().into());
         if let Some(due) = proposal.record.due() {
             self.due.remove(&due);
@@ -113,9 +117,12 @@ impl Agenda {
         self.put(record, Some(voting));
     }
 
+    pub(crate) fn active(&self) -> impl Iterator<Item = &ProposalRecord> {
+        self.active.iter().filter_map(|no| Some(&self.get(*no)?.record))
+    }
+
     pub(crate) fn active_in(&self, space: &SpaceId) -> impl Iterator<Item = &ProposalRecord> {
-        let here = self.spaces.iter().filter(move |(_, it)| *it == space);
-        here.filter_map(|(no, _)| Some(&self.get(*no)?.record)).filter(|record| record.status.is_active())
+        self.active().filter(move |record| self.spaces.get(&record.no) == Some(space))
     }
 
     pub(crate) fn get(&self, no: ProposalNo) -> Option<&OpenProposal> {

@@ -5,7 +5,7 @@ use aegis_crypto::Kid;
 use super::rows::Rows;
 use super::{ROWS_SCANNED_MAX, agent, core, space_of_agent};
 use crate::memory::DecidersRecord;
-use crate::tables::{AgentSummary, Archive, ArchiveError, Record, Table, space_index};
+use crate::tables::{AgentSummary, Archive, ArchiveError, Index, Record, Table, space_index};
 use crate::types::{AgentId, AgentNo, LedgerTime};
 
 /// Returns the cluster's deciders, and the lists that may replace them.
@@ -44,7 +44,7 @@ pub fn deciders_are_missing(archive: &dyn Archive, record: &DecidersRecord) -> R
         // Without other spaces, every agent that joins decides.
         (None, None) => return Ok(false),
         (None, Some(AgentNo(0))) => {}
-        (None, Some(_)) if space_index::is_complete(archive)? => {
+        (None, Some(_)) if Index::Spaces.is_complete(archive)? => {
             let residents = space_index::first_keys(archive, None, Table::Agents, ROWS_SCANNED_MAX)?;
             if residents.len() == ROWS_SCANNED_MAX {
                 return Ok(false);

@@ -5,9 +5,10 @@ use super::{ProposalView, agent, last_number, newest_committee, with_tally};
 use crate::decisions::{check_standing, ineligibility_of};
 use crate::memory::HOPS_MAX;
 use crate::refusals::Refusal;
+use crate::tables::proposal_index::IndexTerm;
 use crate::tables::{
-    AgentRecord, AgentSummary, Archive, ArchiveError, Elector, ElectorIndex, ElectorateRecord, Genesis, ProposalRecord,
-    Record, Table, Transaction, key,
+    AgentRecord, AgentSummary, Archive, ArchiveError, Elector, ElectorIndex, ElectorateRecord, Genesis, Index,
+    ProposalRecord, Record, Table, Transaction, key,
 };
 use crate::types::{AgentId, ProposalNo, Status, VoteId};
 
@@ -101,14 +102,19 @@ pub fn open_votes(
     limit: usize,
 ) -> Result<Page<(ProposalView, Option<AgentId>), ProposalNo>, ArchiveError> {
     let view = Transaction::reading(archive);
-    let rows = Rows::before(Table::Open, before.map(key::proposal));
+    let rows = if Index::Proposals.is_complete(archive)? {
+        Rows::of_proposals(vec![vec![IndexTerm::Status(Status::Voting)]], before)
+    } else {
+        Rows::before(Table::Open, before.map(key::proposal))
+    };
     let found = rows.page(archive, limit, |row_key, _| {
         let no = ProposalNo(last_number(row_key, "proposal")?);
         let record = ProposalRecord::read_row(archive, row_key)?.filter(|record| record.status == Status::Voting);
         let (Some(record), Some(frozen)) = (&record, record.as_ref().and_then(|r| r.frozen.as_ref())) else {
             return Ok((no, None));
         };
-        if check_standing(&AgentSummary::from(agent), frozen).is_err() {
+        // A secret vote that waits for its decryption takes no ballots.
+        if check_standing(&AgentSummary::from(agent), frozen).is_err() || archive.get(Table::Open, row_key)?.is_none() {
             return Ok((no, None));
         }
         let elector = match view.elector_index(record, &agent.id)? {

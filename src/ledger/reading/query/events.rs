@@ -1,11 +1,15 @@
 //! The events. Level 1 has dropped the oldest ones, and deletions leave gaps between the numbers of the others.
 
+use std::ops::ControlFlow;
+
 use super::{ROWS_SCANNED_MAX, core};
 use crate::reading::visible::ReadAccess;
+use crate::tables::proposal_index::event_key;
 use crate::tables::{
-    Archive, ArchiveError, EventReader, IndexedRange, ScanOrder, Table, as_u64, first_event_number, key, oldest_event,
+    Archive, ArchiveError, EventReader, Index, IndexedRange, ScanOrder, Table, Visitor, as_u64, first_event_number,
+    key, oldest_event,
 };
-use crate::types::{Event, EventPosition};
+use crate::types::{Event, EventPosition, ProposalNo};
 
 /// A page of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,6 +56,35 @@ pub fn events_for(
     };
     let rows = IndexedRange::new(Table::Events, &key::number(from), None, ScanOrder::Ascending);
     EventReader::read(from, limit.clamp(1, ROWS_SCANNED_MAX), |visit| rows.scan(archive, &spaces, visit))?.page(archive)
+}
+
+/// Like [`events_for`], but skips most events of other proposals, too.
+pub fn events_of_proposal(
+    archive: &dyn Archive,
+    reader: &ReadAccess,
+    no: ProposalNo,
+    from: u64,
+    limit: usize,
+) -> Result<EventsPage, ArchiveError> {
+    if !Index::Proposals.is_complete(archive)? {
+        return events_for(archive, reader, from, limit);
+    }
+    // A row has at least one event, and its key is the number of the last one.
+    let (limit, first) = (limit.clamp(1, ROWS_SCANNED_MAX), event_key(no, &key::number(from)));
+    let (end, mut rows) = (key::after_prefix(&key::proposal(no)), Vec::new());
+    archive.scan(Table::EventIndex, &first, end.as_deref(), ScanOrder::Ascending, &mut |index_key, _| {
+        rows.extend(index_key.last_chunk::<8>().copied());
+        if rows.len() < limit { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+    })?;
+    let scan = |visit: Visitor<'_>| {
+        for row_key in &rows {
+            if archive.get(Table::Events, row_key)?.is_some_and(|value| visit(row_key, &value).is_break()) {
+                break;
+            }
+        }
+        Ok(())
+    };
+    EventReader::read(from, limit, scan)?.page(archive)
 }
 
 impl EventReader {

@@ -2,7 +2,9 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::{Archive, ArchiveError, ScanOrder, Table, key};
+use crate::tables::proposal_index::{self, IndexCondition};
+use crate::tables::{Archive, ArchiveError, ScanOrder, Table, key, last_number};
+use crate::types::ProposalNo;
 
 /// The maximum number of rows that a page reads once it has found an item.
 pub const ROWS_SCANNED_MAX: usize = 10_000;
@@ -23,6 +25,8 @@ pub(super) struct Rows {
     from: Vec<u8>,
     to: Option<Vec<u8>>,
     order: ScanOrder,
+    /// If there are any, only the proposals that meet them are read.
+    conditions: Vec<IndexCondition>,
 }
 
 impl Rows {
@@ -33,17 +37,23 @@ impl Rows {
             from: after.map_or_else(|| prefix.to_vec(), |key| [key, &[0]].concat()),
             to: key::after_prefix(prefix),
             order: ScanOrder::Ascending,
+            conditions: Vec::new(),
         }
     }
 
     /// The rows from the key `from` on.
     pub(super) const fn since(table: Table, from: Vec<u8>) -> Self {
-        Self { table, from, to: None, order: ScanOrder::Ascending }
+        Self { table, from, to: None, order: ScanOrder::Ascending, conditions: Vec::new() }
     }
 
     /// The rows before the key `to`, in descending order.
     pub(super) const fn before(table: Table, to: Option<Vec<u8>>) -> Self {
-        Self { table, from: Vec::new(), to, order: ScanOrder::Descending }
+        Self { table, from: Vec::new(), to, order: ScanOrder::Descending, conditions: Vec::new() }
+    }
+
+    /// The proposals before `before` that meet all conditions, in descending order. The index must be complete.
+    pub(super) fn of_proposals(conditions: Vec<IndexCondition>, before: Option<ProposalNo>) -> Self {
+        Self { conditions, ..Self::before(Table::Proposals, before.map(key::proposal)) }
     }
 
     /// Reads rows until the page is full or [`ROWS_SCANNED_MAX`] rows were read. As long as the page is empty, it
@@ -77,7 +87,12 @@ impl Rows {
             }
         };
         let to = self.to.as_deref();
-        archive.scan(self.table, &self.from, to, self.order, &mut row)?;
+        if self.conditions.is_empty() {
+            archive.scan(self.table, &self.from, to, self.order, &mut row)?;
+        } else {
+            let before = to.map_or(Ok(u64::MAX), |to| last_number(to, "proposal"))?;
+            proposal_index::scan(archive, &self.conditions, ProposalNo(before), &mut row)?;
+        }
         match fault {
             Some(error) => Err(error),
             None => Ok(Page { items, next: last.filter(|_| more) }),

@@ -3,13 +3,13 @@
 use std::ops::ControlFlow;
 
 use crate::indexing::RowKey;
-use crate::tables::{Archive, ArchiveError, INDEXED, IndexedRange, ScanOrder, Table, key, space_index};
+use crate::tables::{Archive, ArchiveError, INDEXED, Index, IndexedRange, ScanOrder, Table, key, space_index};
 use crate::types::SpaceId;
 
 /// Adds up the keys and values of a space's rows before compression, without the audit log. It reads all of them.
 /// Returns `None` while the cluster has no index by space.
 pub fn stored_bytes(archive: &dyn Archive, space: &SpaceId) -> Result<Option<u64>, ArchiveError> {
-    if !space_index::is_complete(archive)? {
+    if !Index::Spaces.is_complete(archive)? {
         return Ok(None);
     }
     let mut bytes = bytes_under(archive, RowKey::Space, &key::of_space(Some(space)))?;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use aegis_crypto::Digest;
 use aegis_crypto::committee::SeatNo;
 use aegis_crypto::secret::{Announcement, Ciphertexts, Deal, JointKey, KeyRecord, PartialDecryption};
 use serde::{Deserialize, Serialize};
@@ -32,6 +33,25 @@ pub struct JointKeyRecord {
     /// Whether a seat that has not confirmed the key has asked for a share since.
     pub is_share_wanted: bool,
 }
+
+/// A [`JointKeyRecord`] whose points are not decompressed, which takes most of the time of reading one.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct JointKeyOutline {
+    pub id: JointKeyId,
+    pub stage: KeyStage,
+    since: LedgerTime,
+    threshold: u8,
+    announcements: BTreeMap<SeatNo, ([Digest; 2], SeatSignature)>,
+    deals: BTreeMap<SeatNo, EncodedDeal>,
+    record: Option<EncodedKeyRecord>,
+    pub confirmations: BTreeMap<SeatNo, SeatSignature>,
+    previous: Option<(JointKeyId, EncodedKeyRecord, u64)>,
+    is_share_wanted: bool,
+}
+
+/// Points and scalars are encoded like digests.
+type EncodedDeal = (SeatNo, Vec<Digest>, Digest, Vec<Digest>, [Digest; 3]);
+type EncodedKeyRecord = (Digest, u8, BTreeMap<SeatNo, Digest>);
 
 /// The shares of a key in use, whose holders deal new ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,6 +115,7 @@ pub struct PartialDecryptionsRecord {
     pub partial_decryptions: Vec<PartialDecryption>,
 }
 
+record!(JointKeyOutline in JointKeys, "joint key", key::number(number: u64));
 record!(JointKeyRecord in JointKeys, "joint key", key::number(number: u64));
 record!(KeyQueueRecord in KeyQueue, "queue for joint keys", key::only());
 record!(EncryptedSum in EncryptedSums, "sum of encrypted ballots", key::proposal(no: ProposalNo));

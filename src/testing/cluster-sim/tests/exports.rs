@@ -53,6 +53,8 @@ fn copies(table: Table, value: &[u8]) -> Vec<String> {
         | Table::Events
         | Table::PartUses
         | Table::SpaceIndex
+        | Table::ProposalIndex
+        | Table::EventIndex
         | Table::Conduct
         | Table::Requests
         | Table::RequestExpiry
