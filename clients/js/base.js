@@ -10,8 +10,10 @@ import { withZoneOffsets } from './zones.js';
 
 const BASE = '/api/v1/consensus';
 // The longest time for which a node may delay its answer until there is news.
-export const NEWS_S = 10;
-export const PAUSE_S = 0.5;
+const NEWS_S = 10;
+// The time between requests that a node answers at once doubles from the first value to the second.
+const FIRST_PAUSE_S = 0.02;
+const PAUSE_S = 0.5;
 const UNDECIDED = ['draft', 'review', 'voting', 'halted', 'escalated', 'appealed'];
 // A short code has the first five groups of a ballot's code.
 const SHORT_CODE_CHARS = 24;
@@ -280,17 +282,18 @@ export class BaseClient {
    * @returns {Promise<Decision>}
    */
   async wait(proposal, withinS, { signal } = {}) {
-    const end = now() + withinS;
-    for (;;) {
-      const decision = await unlessAborted(this.#lastDecision(proposal), signal);
-      if (decision) {
-        return decision;
+    const decision = await this._waitFor(withinS, signal, async (waitS) => {
+      const known = await this.#lastDecision(proposal);
+      if (known || !waitS) {
+        return known;
       }
-      if (now() > end) {
-        throw new Undecided(`${proposal} was not decided within ${withinS} s`);
-      }
-      await unlessAborted(sleep(PAUSE_S), signal);
+      await this._awaitNews(pathOf(proposal, `results?wait=${waitS}s`));
+      return this.#lastDecision(proposal);
+    });
+    if (!decision) {
+      throw new Undecided(`${proposal} was not decided within ${withinS} s`);
     }
+    return decision;
   }
 
   /**
@@ -633,6 +636,51 @@ export class BaseClient {
       }
       throw error;
     }
+  }
+
+  // Waiting
+
+  /**
+   * Repeats `attempt` until it returns something, or the time is over. It gets the seconds for which a node may delay
+   * its answer (long polling).
+   * @template T
+   * @param {number} withinS
+   * @param {AbortSignal | undefined} signal
+   * @param {(waitS: number) => Promise<T | undefined>} attempt
+   * @returns {Promise<T | undefined>}
+   */
+  async _waitFor(withinS, signal, attempt) {
+    const [end, newsS] = [now() + withinS, this._newsS()];
+    for (let intervalS = 0; ;) {
+      const asked = now();
+      const found = await unlessAborted(attempt(Math.floor(Math.max(0, Math.min(newsS, end - asked)))), signal);
+      if (found || now() >= end) {
+        return found;
+      }
+      const wasHeld = newsS > 0 && now() - asked >= newsS;
+      intervalS = wasHeld ? 0 : Math.min(Math.max(2 * intervalS, FIRST_PAUSE_S), PAUSE_S);
+      await unlessAborted(sleep(Math.max(0, Math.min(asked + intervalS, end) - now())), signal);
+    }
+  }
+
+  /**
+   * Sends a long poll whose answer is not needed. If it is refused, the next read says why.
+   * @param {string} path
+   */
+  async _awaitNews(path) {
+    await this._read(path).catch((error) => {
+      if (!(error instanceof Refused)) {
+        throw error;
+      }
+    });
+  }
+
+  /**
+   * Returns how long a node may wait for news. This must be less than the time that each node has to answer.
+   * @protected
+   */
+  _newsS() {
+    return Math.floor(Math.min(NEWS_S, this.timeoutS / (this._nodes.length + 1)));
   }
 
   // Verifying

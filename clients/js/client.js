@@ -1,6 +1,6 @@
 // The client: its base, verdicts, parameters, and the requests for approvals and signatures.
 
-import { BaseClient, NEWS_S, NO_COMMITTEE, PAUSE_S, now, pathOf, sleep, unlessAborted } from './base.js';
+import { BaseClient, NO_COMMITTEE, now, pathOf, unlessAborted } from './base.js';
 import { listed } from './endpoints.js';
 import { AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
 import { feed } from './feed.js';
@@ -72,26 +72,25 @@ export class Client extends BaseClient {
    * @returns {Promise<import('./verdicts.js').Verdict>}
    */
   async verdict(proposal, withinS, { signal, ...expected } = {}) {
-    const [meet, end, founded] = [expecting(expected), now() + withinS, await this._founded()];
-    const genesis = await this.#genesisForVerdicts();
-    for (;;) {
+    const [meet, founded, genesis] = [expecting(expected), await this._founded(), await this.#genesisForVerdicts()];
+    const text = await this._waitFor(withinS, signal, async (waitS) => {
       try {
-        const text = await unlessAborted(this._read(pathOf(proposal, `verdict?wait=${this.#newsS(end)}s`)), signal);
-        const verdict = await verifyVerdict(text, genesis, founded, this.acceptUncertified);
-        if (verdict.statement.proposal !== proposal) {
-          throw new Invalid(`the verdict of ${proposal} belongs to ${verdict.statement.proposal}`);
-        }
-        return meet(verdict);
+        return await this._read(pathOf(proposal, `verdict?wait=${waitS}s`));
       } catch (error) {
         if (!(error instanceof Refused) || error.code !== 'not_final') {
           throw error;
         }
+        return undefined;
       }
-      if (now() > end) {
-        throw new Undecided(`${proposal} got no verdict within ${withinS} s`);
-      }
-      await unlessAborted(sleep(PAUSE_S), signal);
+    });
+    if (!text) {
+      throw new Undecided(`${proposal} got no verdict within ${withinS} s`);
     }
+    const verdict = await verifyVerdict(text, genesis, founded, this.acceptUncertified);
+    if (verdict.statement.proposal !== proposal) {
+      throw new Invalid(`the verdict of ${proposal} belongs to ${verdict.statement.proposal}`);
+    }
+    return meet(verdict);
   }
 
   /**
@@ -203,7 +202,7 @@ export class Client extends BaseClient {
 
   /** @param {AbortSignal} [signal] */
   #rotation(signal) {
-    return new Rotation(this._nodes, (path, node) => this._read(path, node), this.#newsS(Infinity), signal);
+    return new Rotation(this._nodes, (path, node) => this._read(path, node), this._newsS(), signal);
   }
 
   /** @param {string} [space] */
@@ -214,14 +213,6 @@ export class Client extends BaseClient {
 
   async #genesisForVerdicts() {
     return !this.genesis && await this._believesNodes() ? this._read('/genesis') : this._trusted();
-  }
-
-  /**
-   * Returns how long a node may wait for news. This must be less than the time that each node has to answer.
-   * @param {number} end
-   */
-  #newsS(end) {
-    return Math.floor(Math.max(0, Math.min(NEWS_S, this.timeoutS / (this._nodes.length + 1), end - now())));
   }
 
   /**
@@ -388,12 +379,9 @@ export class Client extends BaseClient {
     if (!this.acceptUncertified && !await this._hasCommittee()) {
       throw new Refused({ status: 409, code: 'not_certified', detail: NO_COMMITTEE });
     }
-    const end = now() + (withinS ?? JSON.parse(asked.document).voting_period_s + this.timeoutS);
-    while (!await unlessAborted(this.#isGiven(asked, this.#newsS(end)), signal)) {
-      if (now() > end) {
-        throw new Pending(asked.id);
-      }
-      await unlessAborted(sleep(PAUSE_S), signal);
+    const patienceS = withinS ?? JSON.parse(asked.document).voting_period_s + this.timeoutS;
+    if (!await this._waitFor(patienceS, signal, (waitS) => this.#isGiven(asked, waitS))) {
+      throw new Pending(asked.id);
     }
   }
 
@@ -515,12 +503,17 @@ export class Client extends BaseClient {
    * @returns {Promise<string>}
    */
   async awaitSignature(proposal, withinS, { signer = '' } = {}) {
-    const end = now() + withinS;
-    const path = pathOf(proposal, 'signature');
-    for (;;) {
-      const signature = await this.get(signer ? `${path}?signer=${encodeURIComponent(signer)}` : path);
+    const [path, named] = [pathOf(proposal, 'signature'), signer && `&signer=${encodeURIComponent(signer)}`];
+    /** @type {string[]} */
+    let missing = [];
+    const output = await this._waitFor(withinS, undefined, async (waitS) => {
+      const signature = await this.get(`${path}?wait=0s${named}`);
+      missing = signature.missing_seats;
+      if (signature.status === 'signing') {
+        return this._awaitNews(`${path}?wait=${waitS}s${named}`);
+      }
       try {
-        if (signature.status !== 'signing' && (signer || await this.#execute(proposal))) {
+        if (signer || await this.#execute(proposal)) {
           if (signature.output) {
             return signature.output;
           }
@@ -531,12 +524,13 @@ export class Client extends BaseClient {
           throw error;
         }
       }
-      if (now() > end) {
-        const missing = signature.missing_seats.map((/** @type {string} */ seat) => `; ${seat} is missing`);
-        throw new Undecided(`${proposal} was not signed within ${withinS} s${missing.join('')}`);
-      }
-      await sleep(PAUSE_S);
+      return this._awaitNews(pathOf(proposal, `results?wait=${waitS}s`));
+    });
+    if (!output) {
+      const seats = missing.map((seat) => `; ${seat} is missing`).join('');
+      throw new Undecided(`${proposal} was not signed within ${withinS} s${seats}`);
     }
+    return output;
   }
 
   /**

@@ -1,9 +1,8 @@
 // Lets a panel of agents decide a question.
 
-import { NO_COMMITTEE, PAUSE_S, now, sleep, unlessAborted } from './base.js';
+import { NO_COMMITTEE, now, unlessAborted } from './base.js';
 import { Undecided } from './errors.js';
 
-const FIRST_PAUSE_S = 0.02;
 // A round closes some seconds after its deadline, and is then certified.
 const CLOSING_S = 30;
 /** @type {Record<string, string>} */
@@ -67,27 +66,17 @@ export async function askPanel(panel, question, roundS = 60, { options = [], des
   const id = await author.propose({ ...document, ...await termsOf(author, agents, roundS, options) });
   /** @type {Turn[]} */
   const turns = [];
-  let [asked, end, pauseS] = [0, now() + roundS + CLOSING_S, FIRST_PAUSE_S];
-  for (;;) {
-    const decision = await decisionOn(author, id);
-    if (decision) {
-      const { outcome } = decision.statement;
-      const winner = outcome === 'approved' ? decision.result?.winner : undefined;
-      const failures = turns.filter(({ reply }) => !reply);
-      return { id, answer: options.length ? winner : ANSWERS[outcome], decision, turns, failures };
-    }
-    const { status, round } = await author.get(`/proposals/${id}`);
-    if (status === 'voting' && round > asked) {
-      [asked, end, pauseS] = [round, now() + roundS + CLOSING_S, FIRST_PAUSE_S];
-      const taken = await runRound(members, id, round, turns, roundS);
-      turns.push(...taken);
-      taken.forEach((turn) => onTurn(turn));
-    } else if (now() > end) {
-      throw new Undecided(`round ${asked} of ${id} has not ended in time; \`aegis doctor\` says why`);
-    }
-    await sleep(pauseS);
-    pauseS = Math.min(2 * pauseS, PAUSE_S);
+  let next = await afterRound(author, id, 0, roundS + CLOSING_S);
+  while (typeof next === 'number') {
+    const taken = await runRound(members, id, next, turns, roundS);
+    turns.push(...taken);
+    taken.forEach((turn) => onTurn(turn));
+    next = await afterRound(author, id, next, roundS + CLOSING_S);
   }
+  const { outcome } = next.statement;
+  const winner = outcome === 'approved' ? next.result?.winner : undefined;
+  const failures = turns.filter(({ reply }) => !reply);
+  return { id, answer: options.length ? winner : ANSWERS[outcome], decision: next, turns, failures };
 }
 
 /**
@@ -102,6 +91,31 @@ export async function giveTruth(oracle, proposal, answer) {
   const path = `/proposals/${encodeURIComponent(proposal)}`;
   await oracle.act('give_truth', `POST ${path}/truth`, { answer }, { proposal });
   return (await oracle.get(path)).truth.in_records;
+}
+
+/**
+ * Waits for the decision, or for a later round, whose number it returns.
+ * @param {Client} author
+ * @param {string} id
+ * @param {number} number
+ * @param {number} withinS
+ */
+async function afterRound(author, id, number, withinS) {
+  const next = await author._waitFor(withinS, undefined, async (waitS) => {
+    if (number) {
+      await author._awaitNews(`/proposals/${id}/certificate?round=${number}&wait=${waitS}s`);
+    }
+    const decision = await decisionOn(author, id);
+    if (decision) {
+      return decision;
+    }
+    const { status, round } = await author.get(`/proposals/${id}`);
+    return status === 'voting' && round > number ? Number(round) : undefined;
+  });
+  if (!next) {
+    throw new Undecided(`round ${number} of ${id} has not ended in time; \`aegis doctor\` says why`);
+  }
+  return next;
 }
 
 /**

@@ -4,18 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import functools
-from concurrent.futures import Future
-from contextlib import suppress
-from threading import Thread
 from typing import TYPE_CHECKING, Any, AsyncIterator, Callable, Coroutine, Iterator, TypeVar
 
-from . import guard
 from .approvals import Approvers, Asked
 from .client import Client
-from .errors import Undecided
 from .parameters import Parameter
 from .verdicts import Expectation, Verdict
 from .verifying import Decision
+from .waiting import in_own_thread
 
 if TYPE_CHECKING:
     from typing_extensions import ParamSpec
@@ -41,30 +37,15 @@ async def _followed(begin: Callable[[], Iterator[T | None]]) -> AsyncIterator[T]
     """Yields the items of an endless iterator, which yields `None` where its reader can give up."""
     steps = await asyncio.to_thread(begin)
     while True:
-        if item := await _in_own_thread(lambda: next(steps)):
+        if item := await in_own_thread(lambda: next(steps)):
             yield item
-
-
-async def _in_own_thread(step: Callable[[], T]) -> T:
-    """A request that waits for news must neither fill the loop's pool of threads nor delay the program's end."""
-    done: Future[T] = Future()
-    done.set_running_or_notify_cancel()
-
-    def run() -> None:
-        try:
-            done.set_result(step())
-        except Exception as error:
-            done.set_exception(error)
-
-    Thread(target=run, daemon=True).start()
-    return await asyncio.wrap_future(done)
 
 
 class AsyncClient:
     """Has the arguments and the methods of `Client`.
 
-    Each request runs in a thread. A wait holds no thread, and uses nothing if its task is cancelled. `follow`,
-    `verdicts` and `watch_parameter` each hold a thread of their own.
+    Each request runs in a thread. All waits together hold at most 16 threads, and a wait uses nothing if its task
+    is cancelled. `follow`, `verdicts` and `watch_parameter` each hold a thread of their own.
     """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -100,29 +81,17 @@ class AsyncClient:
         return _followed(lambda: self._client._parameter_reader(name, space).versions())
 
     async def wait(self, proposal: str, within_s: float) -> Decision:
-        if decision := await guard.poll(lambda: self._client._last_decision(proposal), within_s):
-            return decision
-        raise Undecided(f"{proposal} was not decided within {within_s} s")
+        return await self._client._decision_wait(proposal, within_s).awaited()
 
     async def verdict(self, proposal: str, within_s: float, **expected: Any) -> Verdict:
-        expectation = Expectation(**expected)
-        if verdict := await guard.poll(lambda: self._client._verdict(proposal, expectation, 0), within_s):
-            return verdict
-        raise Undecided(f"{proposal} got no verdict within {within_s} s")
+        return await self._client._verdict_wait(proposal, within_s, Expectation(**expected)).awaited()
 
     async def wait_for_approval(self, asked: Asked, within_s: float | None = None) -> None:
-        await guard.wait_for_approval(self._client, asked, within_s)
+        await (await asyncio.to_thread(self._client._approval_wait, asked, within_s)).awaited()
 
     async def await_approval(self, asked: Asked) -> Approvers:
         await self.wait_for_approval(asked)
         return await self.use_approval(asked)
 
     async def await_signature(self, proposal: str, within_s: float, *, signer: str = "") -> str:
-        def attempt() -> str:
-            with suppress(Undecided):
-                return self._client.await_signature(proposal, 0, signer=signer)
-            return ""
-
-        if signature := await guard.poll(attempt, within_s):
-            return signature
-        raise Undecided(f"{proposal} was not signed within {within_s} s")
+        return await self._client._signature_wait(proposal, within_s, signer).awaited()

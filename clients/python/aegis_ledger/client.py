@@ -14,7 +14,7 @@ import warnings
 from contextlib import suppress
 from fractions import Fraction
 from http.client import HTTPException, InvalidURL
-from typing import Any, Callable, Iterator, Literal, Mapping, NamedTuple, Sequence, Union, overload
+from typing import Any, Callable, Iterator, Literal, Mapping, NamedTuple, Sequence, TypeVar, Union, overload
 from urllib.parse import quote, urlsplit
 
 from .approvals import Approvers, Asked, is_own, is_request_for, run_of, seconds_of
@@ -35,6 +35,7 @@ from .signing import Key, canonical, from_base64url, parse_json, sha256, voting_
 from .spaces import TrustedSpace, space_id
 from .verdicts import Expectation, Verdict, verify_verdict
 from .verifying import Decision, agreed, approvers, is_in_tree, verify_round, walk, with_conflict
+from .waiting import Wait
 from .zones import with_zone_offsets
 
 BASE = "/api/v1/consensus"
@@ -78,6 +79,7 @@ NO_COMMITTEE = (
     "client with accept_uncertified=True"
 )
 
+T = TypeVar("T")
 Answer = Union[str, Sequence[Union[str, Sequence[str]]], Mapping[str, int]]
 
 
@@ -195,12 +197,7 @@ class Client:
         """Waits for the decision on a proposal, and verifies it. An approval can be appealed until
         `final_after`, and the wait goes on during an appeal. The decision has no `document` if the proposal's
         text was erased."""
-        end = time.monotonic() + within_s
-        while not (decision := self._last_decision(proposal)):
-            if time.monotonic() > end:
-                raise Undecided(f"{proposal} was not decided within {within_s} s")
-            time.sleep(PAUSE_S)
-        return decision
+        return self._decision_wait(proposal, within_s).result()
 
     def verdict(self, proposal: str, within_s: float, **expected: Any) -> Verdict:
         """Waits until a proposal has ended for good, and verifies its verdict.
@@ -208,12 +205,7 @@ class Client:
         It takes `content`, `space`, `rule`, `rule_version`, `action` and `target` as `verify` does. With
         `content`, it returns only for the expected yes.
         """
-        expectation, end = Expectation(**expected), time.monotonic() + within_s
-        while not (verdict := self._verdict(proposal, expectation, self._news_s(end))):
-            if time.monotonic() > end:
-                raise Undecided(f"{proposal} got no verdict within {within_s} s")
-            time.sleep(PAUSE_S)
-        return verdict
+        return self._verdict_wait(proposal, within_s, Expectation(**expected)).result()
 
     def is_counted(self, vote: str, decision: Decision) -> bool:
         """Whether a vote of this agent was counted in a decision that was verified, and no later vote replaced it.
@@ -485,11 +477,7 @@ class Client:
 
     def wait_for_approval(self, asked: Asked, within_s: float | None = None) -> None:
         """Waits until a node shows an approval as given, and uses nothing. Raises `Pending` after `within_s`."""
-        end = time.monotonic() + self._patience_s(asked, within_s)
-        while not self._is_given(asked, self._news_s(end)):
-            if time.monotonic() > end:
-                raise Pending(asked.id)
-            time.sleep(PAUSE_S)
+        self._approval_wait(asked, within_s).result()
 
     def use_approval(self, asked: Asked) -> Approvers:
         """Verifies an approval that was given, uses it up, and returns the agents who have approved."""
@@ -519,12 +507,6 @@ class Client:
     def _confirmations(self) -> int:
         """A dishonest node could let an action run twice, so an honest node has to confirm the use."""
         return max(0, len(self._trusted_seats()) - 1) // 3 + 1
-
-    def _patience_s(self, asked: Asked, within_s: float | None) -> float:
-        """The time to wait for an approval. Fails at once if it could not be verified."""
-        if not self.accept_uncertified and not self._has_committee():
-            raise Refused({"status": 409, "code": "not_certified", "detail": NO_COMMITTEE})
-        return parse_json(asked.document)["voting_period_s"] + self.timeout_s if within_s is None else within_s
 
     def _is_given(self, asked: Asked, wait_s: int) -> bool:
         """Whether an approval is given, or else still pending."""
@@ -598,23 +580,7 @@ class Client:
 
         With `signer="decisions"`, returns the certified statement of any proposal as a JWT.
         """
-        end = time.monotonic() + within_s
-        path = _path(proposal, "signature")
-        while True:
-            signature = self.get(f"{path}?signer={quote(signer, safe='')}" if signer else path)
-            try:
-                if signature["status"] != "signing" and (signer or self._execute(proposal)):
-                    if signature["output"]:
-                        return str(signature["output"])
-                    members = {"signer": signature["signer"]}
-                    self.act("request_signature", f"POST {path}", members, {"proposal": proposal})
-            except Refused as refused:
-                if refused.code not in ("too_early", "not_certified"):
-                    raise
-            if time.monotonic() > end:
-                missing = "".join(f"; {seat} is missing" for seat in signature["missing_seats"])
-                raise Undecided(f"{proposal} was not signed within {within_s} s{missing}")
-            time.sleep(PAUSE_S)
+        return self._signature_wait(proposal, within_s, signer).result()
 
     def _execute(self, proposal: str) -> bool:
         """Takes the step `execute` if it is due, and returns whether it had been taken before. A Safe's signer
@@ -645,6 +611,63 @@ class Client:
     def send(self, request: Request) -> Any:
         """Sends a request again after `Unanswered`. It takes effect only once."""
         return parse_json(self._ask(request) or "null")
+
+    # Waiting
+
+    def _wait(self, attempt: Callable[[int], T | None], within_s: float, late: Callable[[], Exception]) -> Wait[T]:
+        return Wait(attempt, within_s, self._news_s(), late)
+
+    def _decision_wait(self, proposal: str, within_s: float) -> Wait[Decision]:
+        def attempt(wait_s: int) -> Decision | None:
+            if (decision := self._last_decision(proposal)) or not wait_s:
+                return decision
+            self._await_news(_path(proposal, f"results?wait={wait_s}s"))
+            return self._last_decision(proposal)
+
+        return self._wait(attempt, within_s, lambda: Undecided(f"{proposal} was not decided within {within_s} s"))
+
+    def _verdict_wait(self, proposal: str, within_s: float, expected: Expectation) -> Wait[Verdict]:
+        late = Undecided(f"{proposal} got no verdict within {within_s} s")
+        return self._wait(lambda wait_s: self._verdict(proposal, expected, wait_s), within_s, lambda: late)
+
+    def _approval_wait(self, asked: Asked, within_s: float | None) -> Wait[bool]:
+        """Fails at once if the approval could not be verified."""
+        if not self.accept_uncertified and not self._has_committee():
+            raise Refused({"status": 409, "code": "not_certified", "detail": NO_COMMITTEE})
+        if within_s is None:
+            within_s = parse_json(asked.document)["voting_period_s"] + self.timeout_s
+        return self._wait(lambda wait_s: self._is_given(asked, wait_s), within_s, lambda: Pending(asked.id))
+
+    def _signature_wait(self, proposal: str, within_s: float, signer: str) -> Wait[str]:
+        path, named = _path(proposal, "signature"), f"&signer={quote(signer, safe='')}" if signer else ""
+        missing: list[str] = []
+
+        # An attempt ends with its long poll, so that a cancelled wait takes no further step.
+        def attempt(wait_s: int) -> str | None:
+            signature = self.get(f"{path}?wait=0s{named}")
+            missing[:] = (f"; {seat} is missing" for seat in signature["missing_seats"])
+            if signature["status"] == "signing":
+                self._await_news(f"{path}?wait={wait_s}s{named}")
+                return None
+            try:
+                if signer or self._execute(proposal):
+                    if signature["output"]:
+                        return str(signature["output"])
+                    members = {"signer": signature["signer"]}
+                    self.act("request_signature", f"POST {path}", members, {"proposal": proposal})
+            except Refused as refused:
+                if refused.code not in ("too_early", "not_certified"):
+                    raise
+            self._await_news(_path(proposal, f"results?wait={wait_s}s"))
+            return None
+
+        late = f"{proposal} was not signed within {within_s} s"
+        return self._wait(attempt, within_s, lambda: Undecided(late + "".join(missing)))
+
+    def _await_news(self, path: str) -> None:
+        """A long poll whose answer is not needed. If it is refused, the next read says why."""
+        with suppress(Refused):
+            self._read(path)
 
     # Signing
 
@@ -852,9 +875,9 @@ class Client:
 
     # Sending requests
 
-    def _news_s(self, end: float) -> int:
+    def _news_s(self) -> int:
         """How long a node may wait for news. This must be less than the time that each node has to answer."""
-        return int(max(0, min(NEWS_S, self.timeout_s / (len(self._nodes) + 1), end - time.monotonic())))
+        return int(min(NEWS_S, self.timeout_s / (len(self._nodes) + 1)))
 
     def _read(self, path: str) -> str:
         return self._ask(Request("GET", path))
@@ -863,7 +886,7 @@ class Client:
         def read_at(node: str, path: str) -> str:
             return self._ask(Request("GET", path), only=node)
 
-        return Rotation(self._nodes, read_at, self._news_s(math.inf))
+        return Rotation(self._nodes, read_at, self._news_s())
 
     def _authorize(self, credential: str) -> None:
         for node in self._nodes:

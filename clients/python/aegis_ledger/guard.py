@@ -7,17 +7,16 @@ import copy
 import functools
 import inspect
 import math
-import random
 import time
 from typing import Any, Callable, Iterable, Protocol, Sequence, TypeVar, cast
 
 from .approvals import Asked, is_own, keyed, seconds_of
 from .arguments import describe, path_of
-from .errors import AlreadyUsed, NotApproved, Pending, Refused
+from .errors import AlreadyUsed, NotApproved, Refused
 from .signing import Key
+from .waiting import Wait
 
 F = TypeVar("F", bound=Callable[..., Any])
-T = TypeVar("T")
 
 # An approval can be used until this long after the time for answers.
 USABLE_S = 3_600
@@ -27,8 +26,6 @@ REFUSAL_HOLDS_S = 3_600
 LOOKBACK_S = 26 * 3_600
 # With these codes, an approval can never be used, for example after a restore.
 VOID = ("policy_violation", "too_late")
-# The pause between two polls grows from the first value to the second.
-POLL_S = (0.2, 5.0)
 
 
 class Requester(Protocol):
@@ -39,13 +36,11 @@ class Requester(Protocol):
     @property
     def _nodes(self) -> Sequence[Any]: ...
     def _confirmations(self) -> int: ...
-    def _is_given(self, asked: Asked, wait_s: int) -> bool: ...
-    def _patience_s(self, asked: Asked, within_s: float | None) -> float: ...
+    def _approval_wait(self, asked: Asked, within_s: float | None) -> Wait[bool]: ...
     def _newest_request(self, name: str, fits: Callable[..., bool], lookback_s: float) -> Any: ...
     def ask_approval(self, *args: Any, **kwargs: Any) -> Asked: ...
     def get(self, path: str) -> Any: ...
     def use_approval(self, asked: Asked) -> Any: ...
-    def wait_for_approval(self, asked: Asked, within_s: float | None) -> None: ...
     def withdraw(self, asked: Asked) -> None: ...
 
 
@@ -96,7 +91,7 @@ class Guard:
         def guarded(*args: Any, **kwargs: Any) -> Any:
             bound, action, name = bind(args, kwargs)
             asked = self._request(action, name)
-            self._client.wait_for_approval(asked, self._wait_s)
+            self._client._approval_wait(asked, self._wait_s).result()
             self._use(asked)
             return function(*bound.args, **bound.kwargs)
 
@@ -104,7 +99,7 @@ class Guard:
         async def guarded_coroutine(*args: Any, **kwargs: Any) -> Any:
             bound, action, name = bind(args, kwargs)
             asked = await asyncio.to_thread(self._request, action, name)
-            await wait_for_approval(self._client, asked, self._wait_s)
+            await (await asyncio.to_thread(self._client._approval_wait, asked, self._wait_s)).awaited()
             await asyncio.to_thread(self._use, asked)
             if inspect.iscoroutinefunction(function):
                 return await function(*bound.args, **bound.kwargs)
@@ -161,20 +156,3 @@ class Guard:
                 # The next call asks again.
                 self._client.withdraw(asked)
             raise AlreadyUsed(approval) if approval["status"] == "used" else refused from None
-
-
-async def poll(attempt: Callable[[], T], within_s: float) -> T | None:
-    """Repeats a short call in a thread until it returns something. No thread is held between two attempts."""
-    end, pause_s = time.monotonic() + within_s, POLL_S[0]
-    while not (found := await asyncio.to_thread(attempt)):
-        if time.monotonic() >= end:
-            return None
-        await asyncio.sleep(min(pause_s * random.uniform(0.5, 1), end - time.monotonic()))
-        pause_s = min(pause_s * 1.5, POLL_S[1])
-    return found
-
-
-async def wait_for_approval(client: Requester, asked: Asked, within_s: float | None) -> None:
-    patience_s = await asyncio.to_thread(client._patience_s, asked, within_s)
-    if not await poll(lambda: client._is_given(asked, 0), patience_s):
-        raise Pending(asked.id)

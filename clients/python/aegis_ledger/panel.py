@@ -16,7 +16,6 @@ from .client import NO_COMMITTEE, PAUSE_S, Client
 from .errors import Undecided
 from .verifying import Decision
 
-FIRST_PAUSE_S = 0.02
 # A round closes some seconds after its deadline, and is then certified.
 CLOSING_S = 30
 ANSWERS = {"approved": "for", "rejected": "against"}
@@ -91,18 +90,12 @@ def ask_panel(
     document = {"type": "decision", "title": question, "description": description, "content": {}, "open": True}
     proposal = author.propose({**document, **_terms(author, agents, round_s, options)})
     turns: list[Turn] = []
-    asked, end, pause_s = 0, time.monotonic() + round_s + CLOSING_S, FIRST_PAUSE_S
-    while not (decision := author._last_decision(proposal)):
-        now = author.get(f"/proposals/{proposal}")
-        if now["status"] == "voting" and now["round"] > asked:
-            asked, end, pause_s = now["round"], time.monotonic() + round_s + CLOSING_S, FIRST_PAUSE_S
-            for turn in _round(panel, proposal, asked, list(turns), round_s):
-                turns.append(turn)
-                (on_turn or _warn)(turn)
-        elif time.monotonic() > end:
-            raise Undecided(f"round {asked} of {proposal} has not ended in time; `aegis doctor` says why")
-        time.sleep(pause_s)
-        pause_s = min(2 * pause_s, PAUSE_S)
+    number = 0
+    while isinstance(decision := _after_round(author, proposal, number, round_s + CLOSING_S), int):
+        number = decision
+        for turn in _round(panel, proposal, number, list(turns), round_s):
+            turns.append(turn)
+            (on_turn or _warn)(turn)
     outcome = decision.statement["outcome"]
     winner = (decision.result or {}).get("winner") if outcome == "approved" else None
     return PanelDecision(proposal, winner if options else ANSWERS.get(outcome), decision, turns)
@@ -114,6 +107,21 @@ def give_truth(oracle: Client, proposal: str, answer: str) -> bool:
     path = f"/proposals/{quote(proposal, safe='')}"
     oracle.act("give_truth", f"POST {path}/truth", {"answer": answer}, {"proposal": proposal})
     return bool(oracle.get(path)["truth"]["in_records"])
+
+
+def _after_round(author: Client, proposal: str, number: int, within_s: float) -> Decision | int:
+    """Waits for the decision, or for a later round, whose number it returns."""
+
+    def attempt(wait_s: int) -> Decision | int | None:
+        if number:
+            author._await_news(f"/proposals/{proposal}/certificate?round={number}&wait={wait_s}s")
+        if decision := author._last_decision(proposal):
+            return decision
+        now = author.get(f"/proposals/{proposal}")
+        return now["round"] if now["status"] == "voting" and now["round"] > number else None
+
+    late = Undecided(f"round {number} of {proposal} has not ended in time; `aegis doctor` says why")
+    return author._wait(attempt, within_s, lambda: late).result()
 
 
 def _terms(author: Client, agents: list[str], round_s: int, options: Sequence[str]) -> dict[str, Any]:

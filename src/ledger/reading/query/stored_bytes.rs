@@ -3,7 +3,7 @@
 use std::ops::ControlFlow;
 
 use crate::indexing::RowKey;
-use crate::tables::{Archive, ArchiveError, INDEXED, Index, IndexedRange, ScanOrder, Table, key, space_index};
+use crate::tables::{Archive, ArchiveError, INDEXED, Index, IndexedRange, ScanOrder, Table, key};
 use crate::types::SpaceId;
 
 /// Adds up the keys and values of a space's rows before compression, without the audit log. It reads all of them.
