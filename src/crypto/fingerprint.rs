@@ -17,7 +17,7 @@ impl Fingerprint {
 
     /// Hashes several parts. All parts except the last must have a fixed length. If they had not, different parts could
     /// produce the same hash.
-    pub(crate) fn of_parts(parts: [&[u8]; 3]) -> Self {
+    pub fn of_parts<const N: usize>(parts: [&[u8]; N]) -> Self {
         let mut hasher = blake3::Hasher::new();
         for part in parts {
             hasher.update(part);

@@ -1,5 +1,6 @@
 //! `aegis restore`: returns a whole cluster to a backup, or to the data of a node that has survived (ADR 71).
 
+mod at_once;
 mod backup;
 mod cluster;
 pub(super) mod decryption;

@@ -62,6 +62,13 @@ impl Console {
         Self::new(OutputStream::standard_output(), OutputStream::standard_error(), io::stdin().is_terminal())
     }
 
+    /// The console of one of several threads. It writes whole lines, so that theirs do not mix.
+    pub(crate) fn beside_others() -> Self {
+        let mut console = Self::standard();
+        console.err.is_terminal = false;
+        console
+    }
+
     pub(crate) fn with_options(self, wants_json: bool, assumes_yes: bool) -> Self {
         let form = if wants_json { ResultForm::Json } else { ResultForm::Text };
         Self { form, assumes_yes, ..self }

@@ -5,11 +5,12 @@
 //! cast beforehand. The measured time is then that of certifying all decisions at once. With `--settled`, every node
 //! applies all other ballots before the last ones are cast, so only the closing is measured.
 
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::time::Duration;
 
+use aegis_answers::agents;
 use aegis_answers::proposals::BallotForm;
 use aegis_answers::votes::Vote;
-use aegis_answers::{agents, results};
 use aegis_client::temporary::{TemporaryAgent, TemporaryAgents};
 use aegis_client::{CheckedBallotForm, Client, ClientError, Reporter, VoterInput};
 use aegis_ledger::{BATCH_MAX, Choice};
@@ -26,7 +27,7 @@ use super::{PATIENCE, us};
 use crate::error::BenchError;
 use crate::measurement::Measurement;
 
-/// The pause between two requests for a certificate.
+/// The pause between two requests for the number of certificates, with `--together`.
 const POLL: Duration = Duration::from_millis(1);
 /// The time that a committee member gets to count the ballots that its node has applied.
 const COUNTED_WITHIN: Duration = Duration::from_secs(2);
@@ -241,7 +242,7 @@ impl DecisionMeasurement<'_> {
         batch: usize,
     ) -> Result<(), BenchError> {
         let sign = |(form, voter): (&'v BallotForm, &'v TemporaryAgent)| {
-            voter.signer().vote(form, &VoterInput::plain(Choice::For))
+            voter.signer().vote(form, &VoterInput::plain(choice(form, voter)))
         };
         let requests = stream::iter(ballots.map(sign)).chunks(batch);
         let sent = requests.map(|votes| self.send(votes)).map(Ok);
@@ -256,19 +257,8 @@ impl DecisionMeasurement<'_> {
         Ok(results.all_succeeded("cast ballots").map_err(ClientError::from)?)
     }
 
-    /// Asks for the certificate at regular intervals. Only one node is asked, since asking the others every millisecond
-    /// would slow down the measured decisions.
     async fn wait_for_certificate(&self, form: &BallotForm) -> Result<(), ClientError> {
-        let target = results::CERTIFICATE.of(form.proposal).stale();
-        let deadline = Instant::now() + PATIENCE;
-        loop {
-            match self.client.fetch(&target).await {
-                Err(error) if error.refusal() == Some("not_certified") && Instant::now() < deadline => {
-                    tokio::time::sleep(POLL).await
-                }
-                answer => return answer.map(drop),
-            }
-        }
+        aegis_client::certificate(self.client, form.proposal, PATIENCE).await.map(drop)
     }
 
     /// The number of certified closings.
@@ -279,6 +269,12 @@ impl DecisionMeasurement<'_> {
         })?;
         Ok(committee.certified)
     }
+}
+
+/// Three of four ballots are for the proposal. Voters who always agree would cause evidence in every decision.
+fn choice(form: &BallotForm, voter: &TemporaryAgent) -> Choice {
+    let drawn = BuildHasherDefault::<DefaultHasher>::new().hash_one((form.proposal, voter.id.as_str()));
+    if drawn.is_multiple_of(4) { Choice::Against } else { Choice::For }
 }
 
 impl MeasuredRun for DecisionRun {

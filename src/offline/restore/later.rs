@@ -1,6 +1,7 @@
 //! Joins what the shared lists and all newer data tell about the time after a snapshot.
 
 use std::path::Path;
+use std::thread;
 
 use aegis_ledger::{Archive, ErasureNo, ErasureRecord, ProposalNo, query};
 use anyhow::{Result, ensure};
@@ -60,8 +61,13 @@ impl LaterHistory {
         let (mut erasures_until, mut revocations_until) = (ordered.fold(core.time, Ord::max), core.time);
         let undecided = proposals::undecided(snapshot)?;
         let mut found = Vec::new();
-        for source in input.newer {
-            let (newer, name) = (NewerData::read(&source.path, snapshot)?, &source.name);
+        let paths = input.newer.iter().map(|it| &it.path).chain(input.unbelieved.iter().map(|it| &it.path));
+        let mut compared = thread::scope(|scope| {
+            let threads = Vec::from_iter(paths.map(|path| scope.spawn(|| NewerData::read(path, snapshot))));
+            Vec::from_iter(threads.into_iter().map(|it| it.join().expect("comparing does not panic"))).into_iter()
+        });
+        for (source, newer) in input.newer.iter().zip(&mut compared) {
+            let (newer, name) = (newer?, &source.name);
             let (continues, has_run) = (newer.continues(&core), newer.has_run());
             ensure!(
                 continues || !source.is_required,
@@ -96,8 +102,8 @@ impl LaterHistory {
         for (_, changes) in found {
             later.changes.add(changes);
         }
-        for UnbelievedSource { name, path, drafts, may_be_newer } in input.unbelieved {
-            let read = NewerData::read(path, snapshot).and_then(|data| {
+        for (UnbelievedSource { name, drafts, may_be_newer, .. }, data) in input.unbelieved.iter().zip(compared) {
+            let read = data.and_then(|data| {
                 later.add_losses(name, &data, lost_objects(drafts.as_deref()));
                 may_be_newer.then(|| doubted_changes(&data, snapshot, input, &undecided)).transpose()
             });

@@ -153,7 +153,7 @@ impl<'e> Exporter<'e> {
             }
             next = cursor.map(Some);
         }
-        self.folder.write(DECISION_TABLE, &table.for_excel())?;
+        self.folder.write(DECISION_TABLE, table.for_excel())?;
         let drafts = self.client.read_all(&drafts::LIST.target().largest_pages()).await;
         for draft in self.permitted(drafts)?.unwrap_or_default() {
             self.save_files(draft_file(&draft)).await?;
@@ -162,7 +162,7 @@ impl<'e> Exporter<'e> {
         self.counts.members = self.merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(())).await?.listed;
         let mut table = CsvWriter::new(MEMBER_HEADINGS);
         self.listed::<Agent>(MEMBERS)?.iter().for_each(|member| table.row(member_row(member)));
-        self.folder.write(MEMBER_TABLE, &table.for_excel())?;
+        self.folder.write(MEMBER_TABLE, table.for_excel())?;
         self.save_list(governance::DELEGATIONS.target().largest_pages(), DELEGATIONS).await?;
         self.save_list(governance::PARAMETERS.target().largest_pages(), PARAMETERS).await?;
         self.save_checkpoint().await?;
@@ -425,7 +425,7 @@ impl<'e> Exporter<'e> {
     async fn save_list<P: Page>(&self, list: Target<P>, name: &str) -> Result<(), Failure> {
         let items = self.client.fetch_all(&list).await?;
         let lines = items.iter().map(|item| format!("{item}\n"));
-        self.folder.write(name, &String::from_iter(lines))
+        self.folder.write(name, String::from_iter(lines))
     }
 
     /// Saves the items of a list, one on each line, and keeps what only the folder has.

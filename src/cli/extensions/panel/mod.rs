@@ -41,7 +41,7 @@ async fn show(context: &mut Context<'_>) -> Result<(), Failure> {
     let mut agents = Vec::new();
     let all = NamedAgents::read(&context.client()?).await?;
     for agent in all.agents.items().filter(|agent| votes(agent)) {
-        let (record, name) = (agent.record.clone().unwrap_or_default(), all.name_of(agent));
+        let (record, name) = (agent.record.unwrap_or_default(), all.name_of(agent));
         let Ppb(power) = record.power.0;
         let rounded = Ppb((power + 500_000) / 1_000_000 * 1_000_000);
         table.row(&[&agent.agent_id, &record.right, &record.wrong, &rounded, &name]);

@@ -40,7 +40,7 @@ impl OpenedBackup {
     /// Opens a backup, a snapshot, or the folder of a stopped node.
     pub(super) fn open(
         console: &mut Console,
-        scratch: &mut ScratchFolder,
+        scratch: &ScratchFolder,
         path: &Path,
         genesis: Option<&Genesis>,
         program: &[String],
@@ -71,7 +71,7 @@ impl OpenedBackup {
     /// `write` writes a backup, such as one of a node's data.
     pub(super) fn of_stream(
         console: &mut Console,
-        scratch: &mut ScratchFolder,
+        scratch: &ScratchFolder,
         name: String,
         write: impl FnOnce(&mut dyn Write) -> Result<(), Failure>,
     ) -> Result<Self, Failure> {
@@ -85,7 +85,7 @@ impl OpenedBackup {
         Ok(Self { kept_in: None, is_copied: true, ..opened })
     }
 
-    fn of_file(console: &mut Console, scratch: &mut ScratchFolder, file: &Path, name: String) -> Result<Self, Failure> {
+    fn of_file(console: &mut Console, scratch: &ScratchFolder, file: &Path, name: String) -> Result<Self, Failure> {
         let summary = console.counting(&format!("checking {name}:"), |progress| snapshot_summary(file, progress))?;
         let mut snapshot = file.to_owned();
         if summary.backup.is_some() {
@@ -110,7 +110,7 @@ impl OpenedBackup {
     pub(super) fn with_tables(
         &self,
         console: &mut Console,
-        scratch: &mut ScratchFolder,
+        scratch: &ScratchFolder,
         name: String,
         save: impl FnOnce(&Path) -> anyhow::Result<()>,
     ) -> Result<Self, Failure> {

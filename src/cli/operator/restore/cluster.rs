@@ -13,6 +13,7 @@ use aegis_offline::decision::{LostSeat, OldCluster, RunningNodes, Successors, as
 use aegis_offline::folder::{ClusterFolder, NodeJob, NodePlan, SeatKey, StoreFolder};
 use serde_json::json;
 
+use super::at_once::at_once;
 use super::needs::{self, LostSeats};
 use super::old_data::{self, OldData};
 use super::site::{NodeSite, PlannedData};
@@ -244,13 +245,15 @@ impl ClusterRestore<'_> {
     /// New nodes come last, since those that wait start at once.
     fn deliver(&self, context: &mut Context<'_>, staged: &StagedNodes) -> Result<Vec<OldData>, Failure> {
         let (data, mut old_data) = (PlannedData { plan: &self.plan, files: self.sources.files() }, Vec::new());
-        for node in &staged.nodes {
-            data.install_in(&mut context.console, &staged.dir.join(node.name()))?;
-        }
+        let installed = at_once(&staged.nodes, |console, node| data.install_in(console, &staged.dir.join(node.name())));
+        installed.into_iter().try_for_each(|it| it.map(drop))?;
         let nodes = self.successors.nodes.iter().zip(&self.sites);
         let (kept, new): (Vec<_>, Vec<_>) = nodes.partition(|(node, _)| self.successors.is_kept(node.id));
-        for (node, site) in kept {
-            let replaced = site.give_data(&mut context.console, data, node.id, &staged.dir.join(node.name()))?;
+        let given = at_once(&kept, |console, (node, site)| {
+            site.give_data(console, data, node.id, &staged.dir.join(node.name()))
+        });
+        for ((node, site), replaced) in kept.into_iter().zip(given) {
+            let replaced = replaced?;
             if let Some(warning) = &replaced.warning {
                 context.console.warn(format_args!("node {}: {}", node.id, plain(warning)));
             }

@@ -9,6 +9,7 @@ use aegis_offline::folder::{ClusterFolder, NodePlan};
 use aegis_offline::{SavedMember, StoredData, TablesScan};
 
 use super::RestoreArgs;
+use super::at_once::at_once;
 use super::backup::OpenedBackup;
 use super::inventory::{Demand, Extent, FoundData, Inventory};
 use super::site::NodeSite;
@@ -42,14 +43,15 @@ pub(super) fn sources(
     let nodes = find(context, args, (folder, genesis), &recorded, &mut inventory)?;
     let signed = nodes.iter().flat_map(|it| &it.data.testimony).flat_map(|it| it.signed.clone()).collect();
     let mut candidates = Vec::new();
-    for node in &nodes {
+    let read = at_once(&nodes, |console, node| {
         let found = FoundData { site: node.site.clone(), data: node.data.clone() };
-        let read = inventory.fetch(&mut context.console, &found, Extent::Tables).and_then(|backup| {
-            let scan = context.console.counting(&format!("comparing node {}:", node.id), |progress| {
-                TablesScan::of(&backup.snapshot, &signed, progress)
-            });
-            Ok(RestoreCandidate { node, backup, scan: scan.map_err(Failure::failed)? })
+        let backup = inventory.fetch(console, &found, Extent::Tables)?;
+        let scan = console.counting(&format!("comparing node {}:", node.id), |progress| {
+            TablesScan::of(&backup.snapshot, &signed, progress)
         });
+        Ok::<_, Failure>(RestoreCandidate { node, backup, scan: scan.map_err(Failure::failed)? })
+    });
+    for (node, read) in nodes.iter().zip(read) {
         match read {
             Ok(candidate) => candidates.push(candidate),
             Err(failure) => context.console.warn(format_args!("node {} is left out: {failure}", node.id)),

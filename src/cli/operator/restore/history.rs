@@ -225,7 +225,7 @@ impl<'a> HistoryReader<'a> {
         }
         let name = format!("{} and the log after it", base.name);
         let restored =
-            base.with_tables(&mut context.console, &mut self.inventory.scratch, name, |to| replay.save_cut(to))?;
+            base.with_tables(&mut context.console, &self.inventory.scratch, name, |to| replay.save_cut(to))?;
         let reached = replay.index();
         self.history.undone = replay.into_undone();
         Ok((restored, reached))
@@ -252,7 +252,7 @@ impl<'a> HistoryReader<'a> {
         replay: &MomentReplay<'_>,
     ) -> Result<(), Failure> {
         let name = format!("the log up to {}", replay.time().rfc3339());
-        let end = base.with_tables(console, &mut self.inventory.scratch, name, |to| replay.save_end(to))?;
+        let end = base.with_tables(console, &self.inventory.scratch, name, |to| replay.save_end(to))?;
         self.history.later.push(end);
         Ok(())
     }

@@ -12,6 +12,7 @@ use anyhow::ensure;
 use clap::Args;
 use serde_json::json;
 
+use super::at_once::at_once;
 use super::inventory::Inventory;
 use super::report;
 use super::scratch::ScratchFolder;
@@ -52,8 +53,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result
     };
     let mut warnings = [weaker_settings(&sources.old, &nodes), sources.old.warnings.clone()].concat();
     let (data, mut restored) = (PlannedData { plan: &plan, files: sources.files() }, plan.result.clone());
-    for node in nodes {
-        warnings.extend(data.install(&mut context.console, &node)?.warning);
+    let installed = at_once(&nodes, |console, node| data.install(console, node));
+    for (node, installed) in nodes.into_iter().zip(installed) {
+        warnings.extend(installed?.warning);
         restored.folders.push(node.config.storage.dir);
     }
     for warning in &warnings {

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use aegis_crypto::Digest;
@@ -48,6 +49,9 @@ pub(super) enum Demand {
     Stopped,
 }
 
+/// By the machine, the folder, and the index up to which it was read.
+type FetchedData = BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>;
+
 pub(super) struct Inventory {
     pub(super) scratch: ScratchFolder,
     /// No log can be applied without it.
@@ -58,8 +62,7 @@ pub(super) struct Inventory {
     states: BTreeMap<NodeSite, FolderState>,
     /// The machines that have refused, or have used up their `--timeout`.
     silent: BTreeMap<NodeSite, NoAnswer>,
-    /// By their machine, their folder, and the index up to which they were read.
-    fetched: BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>,
+    fetched: Mutex<FetchedData>,
 }
 
 impl Inventory {
@@ -71,7 +74,7 @@ impl Inventory {
             opened: BTreeMap::new(),
             states: BTreeMap::new(),
             silent: BTreeMap::new(),
-            fetched: BTreeMap::new(),
+            fetched: Mutex::default(),
         }
     }
 
@@ -80,7 +83,7 @@ impl Inventory {
         if let Some(opened) = self.opened.get(path) {
             return Ok(opened.clone());
         }
-        let opened = OpenedBackup::open(console, &mut self.scratch, path, self.genesis.as_ref(), &self.program)?;
+        let opened = OpenedBackup::open(console, &self.scratch, path, self.genesis.as_ref(), &self.program)?;
         Ok(self.opened.entry(path.to_owned()).or_insert(opened).clone())
     }
 
@@ -145,7 +148,7 @@ impl Inventory {
     }
 
     pub(super) fn fetch(
-        &mut self,
+        &self,
         console: &mut Console,
         found: &FoundData,
         extent: Extent,
@@ -153,21 +156,25 @@ impl Inventory {
         let FoundData { site, data } = found;
         let index = if extent == Extent::WithLog { data.last_index() } else { data.position.index };
         let key = (site.clone(), data.dir.clone(), index);
-        if let Some(opened) = self.fetched.get(&key) {
+        if let Some(opened) = self.fetched().get(&key) {
             return Ok(opened.clone());
         }
-        let opened = site.fetch(console, &mut self.scratch, data, index)?;
-        Ok(self.fetched.entry(key).or_insert(opened).clone())
+        let opened = site.fetch(console, &self.scratch, data, index)?;
+        Ok(self.fetched().entry(key).or_insert(opened).clone())
+    }
+
+    fn fetched(&self) -> MutexGuard<'_, FetchedData> {
+        self.fetched.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns true if all writes of a folder were fetched.
     pub(super) fn has_all_of(&self, FoundData { site, data }: &FoundData) -> bool {
-        let fetched = self.fetched.get(&(site.clone(), data.dir.clone(), data.last_index()));
-        fetched.is_some_and(|it| it.unapplied().is_none() && it.summary.lacks.is_empty())
+        let key = (site.clone(), data.dir.clone(), data.last_index());
+        self.fetched().get(&key).is_some_and(|it| it.unapplied().is_none() && it.summary.lacks.is_empty())
     }
 
     /// Returns true if a leader of a later term has replaced writes that `found` has only in its log. They were never acknowledged.
-    pub(super) fn is_tail_overwritten(&mut self, console: &mut Console, found: &FoundData) -> bool {
+    pub(super) fn is_tail_overwritten(&self, console: &mut Console, found: &FoundData) -> bool {
         let (position, end) = (found.data.position, &found.data.log_end);
         if end.writes.is_empty() {
             return false;

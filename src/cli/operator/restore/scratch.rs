@@ -8,6 +8,9 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::sync::atomic::AtomicU32;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::{Mutex, PoisonError};
 use std::{env, io};
 
 use aegis_files::secret;
@@ -22,18 +25,19 @@ const REMOVAL: &str = r#"trap '' HUP INT TERM; read -r _; command -p rm -rf -- "
 pub(super) struct ScratchFolder {
     parent: PathBuf,
     /// The folder and the process that removes it, once it is needed.
-    made: Option<(TempDir, Child)>,
-    folders: u32,
+    made: Mutex<Option<(TempDir, Child)>>,
+    folders: AtomicU32,
 }
 
 impl ScratchFolder {
     /// If nothing can be written in `parent`, the system's temporary folder is used.
     pub(super) fn inside(parent: &Path) -> Self {
-        Self { parent: parent.to_owned(), made: None, folders: 0 }
+        Self { parent: parent.to_owned(), made: Mutex::default(), folders: AtomicU32::new(1) }
     }
 
-    pub(super) fn new_folder(&mut self) -> Result<PathBuf, Failure> {
-        let (root, _) = match &mut self.made {
+    pub(super) fn new_folder(&self) -> Result<PathBuf, Failure> {
+        let mut made = self.made.lock().unwrap_or_else(PoisonError::into_inner);
+        let (root, _) = match &mut *made {
             Some(made) => made,
             none => {
                 let made = create(&self.parent).or_else(|error| create(&env::temp_dir()).map_err(|_| error));
@@ -42,8 +46,7 @@ impl ScratchFolder {
                 )
             }
         };
-        self.folders += 1;
-        let folder = root.path().join(self.folders.to_string());
+        let folder = root.path().join(self.folders.fetch_add(1, Relaxed).to_string());
         secret::create_folder(&folder).map_err(Failure::failed)?;
         Ok(folder)
     }

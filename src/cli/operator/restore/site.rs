@@ -70,7 +70,7 @@ impl NodeSite {
     pub(super) fn fetch(
         &self,
         console: &mut Console,
-        scratch: &mut ScratchFolder,
+        scratch: &ScratchFolder,
         data: &StoredData,
         index: u64,
     ) -> Result<OpenedBackup, Failure> {

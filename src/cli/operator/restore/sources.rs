@@ -13,6 +13,7 @@ use aegis_offline::{
 };
 use clap::Args;
 
+use super::at_once::at_once;
 use super::backup::OpenedBackup;
 use super::history::ReplayedHistory;
 use super::inventory::{Extent, FoundData, Inventory};
@@ -213,8 +214,9 @@ impl RestoreSources {
         };
         let decision = survey.decide(members)?;
         self.old.warnings.extend_from_slice(&decision.warnings);
-        for (found, belief) in all.iter().zip(&decision.beliefs) {
-            match (self.inventory.fetch(console, found, Extent::WithLog), *belief) {
+        let fetched = at_once(&all, |console, found| self.inventory.fetch(console, found, Extent::WithLog));
+        for (fetched, belief) in fetched.into_iter().zip(&decision.beliefs) {
+            match (fetched, *belief) {
                 (Ok(data), _) if data.snapshot == self.backup.snapshot => {}
                 (Ok(data), Belief::Doubted { may_be_newer }) => self.unbelieved.push(UnbelievedSource {
                     may_be_newer,
