@@ -21,9 +21,9 @@ AS_CLIPPY := RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-drive
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
-PYTHON_SCRIPTS := scripts/manual benches/compare/run
-PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py tests/proof/*.py tests/fuzz/*.py examples/*.py clients/python/*/*.py
-JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
+PYTHON_SCRIPTS := scripts/manual benches/compare/run benches/interfaces/run
+PYTHON := benches/*.py benches/interfaces/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py tests/proof/*.py tests/fuzz/*.py examples/*.py clients/python/*/*.py
+JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples benches/interfaces
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
 UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/operations/guide.sh tests/it/support/own-root.sh

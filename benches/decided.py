@@ -6,6 +6,7 @@ Aegis has four nodes with a committee, and the rules for services. Each of its a
 
 import argparse
 import itertools
+import json
 import pathlib
 import resource
 import selectors
@@ -32,9 +33,8 @@ class Store:
 
     def __init__(self, system: Aegis) -> None:
         self.system, self.genesis, self.verdicts = system, system.data / "genesis.json", 0
-        policy, key = system.folder / "policy.json", system.folder / "ann.pem"
-        policy.write_bytes(system.command("policy", "show", "services-significant"))
-        system.command("policy", "install", policy, "--category", "significant")
+        key = system.folder / "ann.pem"
+        system.install_policy(json.loads(system.command("policy", "show", "services-significant")), "significant")
         subprocess.check_output([system.binary, "keygen", key])
         system.command("agent", "register", "ann", "--type", "system", "--key", key)
         self.ann = Client(system.leader(), "ann", Key.from_pem(key.read_text()), genesis=self.genesis.read_text())

@@ -21,13 +21,6 @@ from aegis_ledger import Client, Key
 VOTERS, IN_FLIGHT = 10, 32
 
 
-def remove_waits(system: Aegis) -> None:
-    policy, file = json.loads(system.command("policy", "show", "standard")), system.folder / "policy.json"
-    policy.update(appeal_window_s=0, implementation_delay_s=0)
-    file.write_text(json.dumps(policy))
-    system.command("policy", "install", file)
-
-
 def idle(system: Aegis, decisions: int) -> list[object]:
     """Decides one proposal at a time, and checks its verdict with the command."""
     key, genesis, file = system.folder / "ann.pem", system.data / "genesis.json", system.folder / "verdict"
@@ -62,7 +55,7 @@ def main() -> None:
         folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="aegis-verdicts-")))
         setting = Setting(stack, folder, args.generator, round_trip_ms=0, committee=True, own_core=False)
         waiting, prompt = (Aegis(setting, port, args.binary, "Aegis") for port in (24_103, 24_203))
-        remove_waits(prompt)
+        prompt.remove_waits()
         rounds = [[sum(it.decide(VOTERS, IN_FLIGHT, args.seconds)[1]) / 1e3 for it in (waiting, prompt)]
                   for _ in range(args.rounds)]
         ratios = sorted(with_verdicts / without for without, with_verdicts in rounds)

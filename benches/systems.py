@@ -123,6 +123,10 @@ class System:
         """Returns reads of SPREAD things, and writes to them."""
         raise NotImplementedError
 
+    def rate_under_public_tool(self, seconds: int, rate_max: int) -> float:
+        """Returns the writes a second that h2load or wrk reports."""
+        raise NotImplementedError
+
     def cpu_us(self) -> list[float]:
         # This is the CPU clock of another process, as `clock_getcpuclockid` computes it.
         return [time.clock_gettime_ns(~it.pid << 3 | 2) / 1e3 for it in self.processes]
@@ -198,6 +202,15 @@ class Etcd(System):
         self.load(2, Load(writes, 256))
         return reads, writes * writes_each
 
+    def rate_under_public_tool(self, seconds: int, rate_max: int) -> float:
+        file = self.folder / "put"
+        file.write_bytes(self.call(0, True)[1])
+        report = subprocess.check_output([
+            "h2load", "--clients=256", f"--duration={seconds}", f"--data={file}", "--header=te: trailers",
+            "--header=content-type: application/grpc", f"{self.leader()}/etcdserverpb.KV/Put"], text=True)
+        assert " 0 failed" in report, report
+        return float(re.findall(r"([\d.]+) req/s", report)[0])
+
 
 class Aegis(System):
     protocol, health_path = "http", "/readyz"
@@ -237,19 +250,33 @@ class Aegis(System):
         wait_for("a leader", lambda: self.status()["leader"])
         return self.urls[self.status()["leader"] - 1]
 
-    def command(self, *words: object) -> bytes:
+    def run(self, *words: object, endpoint: str, check: bool = True) -> "subprocess.CompletedProcess[bytes]":
         operator = self.data / "operator"
-        words += ("--endpoint", self.leader(), "--token-file", operator / "admin.token")
-        env = {**os.environ, "AEGIS_REGISTRAR_KEY": str(operator / "registrar.pem")}
-        run = subprocess.run([self.binary, "-o", "json", *map(str, words)], capture_output=True, env=env)
-        if run.returncode:
-            raise SystemExit(run.stderr.decode())
-        return run.stdout
+        env = {**os.environ, "AEGIS_REGISTRAR_KEY": str(operator / "registrar.pem"), "AEGIS_ENDPOINT": endpoint,
+               "AEGIS_TOKEN_FILE": str(operator / "admin.token")}
+        run = subprocess.run([self.binary, *map(str, words)], capture_output=True, env=env)
+        if check and run.returncode:
+            raise SystemExit(f"aegis {' '.join(map(str, words))}: {run.stderr.decode()}")
+        return run
+
+    def command(self, *words: object) -> bytes:
+        return self.run("-o", "json", *words, endpoint=self.leader()).stdout
+
+    def install_policy(self, policy: dict[str, Any], category: str = "") -> None:
+        file = self.folder / "policy.json"
+        file.write_text(json.dumps(policy))
+        self.command("policy", "install", file, *["--category", category] * bool(category))
+
+    def remove_waits(self) -> None:
+        """Lets each decision get its verdict at once."""
+        policy = json.loads(self.command("policy", "show", "standard"))
+        self.install_policy({**policy, "appeal_window_s": 0, "implementation_delay_s": 0})
 
     def bench(self, *words: object) -> bytes:
         return self.command("bench", *words)
 
-    def decide(self, voters: int, connections: int, seconds: int) -> tuple[Any, list[float]]:
+    def decide(self, voters: int, connections: int, seconds: int,
+               category: str = "standard") -> tuple[Any, list[float]]:
         """Like `generate`, for certified decisions. The leader's CPU time comes first."""
         while self.voters < voters:
             self.voters += 1
@@ -259,7 +286,8 @@ class Aegis(System):
             key.write_text(f"-----BEGIN PRIVATE KEY-----\n{der}\n-----END PRIVATE KEY-----\n")
             self.command("agent", "register", name, "--type", "human", "--key", key)
         leader = self.leader()
-        words = [leader.removeprefix("http://"), self.data / "operator/admin.token", voters, connections, seconds]
+        words = [leader.removeprefix("http://"), self.data / "operator/admin.token", category, voters,
+                 connections, seconds]
         seen, cpu = self.generate([self.setting.generator, "decisions", *map(str, words)])
         return seen, [cpu.pop(self.urls.index(leader)), *cpu]
 
@@ -281,3 +309,12 @@ class Aegis(System):
         writes = self.ballots(SPREAD * writes_each, writes_each)
         ids = {re.findall(rb'"(prop_\d+)"', body)[0] for _, body, _ in writes}
         return [(f"{BASE}/proposals/{it.decode()}/results", b"", b'"%s"' % it) for it in ids], writes
+
+    def rate_under_public_tool(self, seconds: int, rate_max: int) -> float:
+        file, script = self.folder / "unsent", pathlib.Path(__file__).parent / "compare/ballots.lua"
+        file.write_bytes(b"\n".join(body for _, body in self.json_writes(rate_max * seconds)))
+        report = subprocess.check_output([
+            "wrk", "--threads=1", "--connections=256", f"--duration={seconds}", f"--script={script}",
+            f"{self.leader()}{BASE}/votes", "--", str(file)], text=True)
+        assert "Non-2xx" not in report, report
+        return float(re.findall(r"Requests/sec: *([\d.]+)", report)[0])

@@ -1,6 +1,6 @@
 // The client: its base, verdicts, parameters, and the requests for approvals and signatures.
 
-import { BaseClient, NO_COMMITTEE, now, pathOf, unlessAborted } from './base.js';
+import { BaseClient, NO_COMMITTEE, now, pathOf } from './base.js';
 import { listed } from './endpoints.js';
 import { AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
 import { feed } from './feed.js';

@@ -1,6 +1,6 @@
 // Lets a panel of agents decide a question.
 
-import { NO_COMMITTEE, now, unlessAborted } from './base.js';
+import { NO_COMMITTEE, unlessAborted } from './base.js';
 import { Undecided } from './errors.js';
 
 // A round closes some seconds after its deadline, and is then certified.

@@ -1,6 +1,4 @@
 import { Credential } from './credentials.js';
-export declare const NEWS_S = 10;
-export declare const PAUSE_S = 0.5;
 export declare const NO_COMMITTEE: string;
 export type Members = Record<string, any>;
 export type Request = import('./errors.js').Request;
@@ -286,6 +284,26 @@ export declare class BaseClient {
      * @protected
      */
     protected _propose(path: string, document: string, name: string, finds?: boolean): Promise<string>;
+    /**
+     * Repeats `attempt` until it returns something, or the time is over. It gets the seconds for which a node may delay
+     * its answer (long polling).
+     * @template T
+     * @param {number} withinS
+     * @param {AbortSignal | undefined} signal
+     * @param {(waitS: number) => Promise<T | undefined>} attempt
+     * @returns {Promise<T | undefined>}
+     */
+    _waitFor<T>(withinS: number, signal: AbortSignal | undefined, attempt: (waitS: number) => Promise<T | undefined>): Promise<T | undefined>;
+    /**
+     * Sends a long poll whose answer is not needed. If it is refused, the next read says why.
+     * @param {string} path
+     */
+    _awaitNews(path: string): Promise<void>;
+    /**
+     * Returns how long a node may wait for news. This must be less than the time that each node has to answer.
+     * @protected
+     */
+    protected _newsS(): number;
     /**
      * Returns the cluster's id.
      * @protected

@@ -15,6 +15,7 @@ from urllib.parse import quote
 from .client import NO_COMMITTEE, PAUSE_S, Client
 from .errors import Undecided
 from .verifying import Decision
+from .waiting import Wait
 
 # A round closes some seconds after its deadline, and is then certified.
 CLOSING_S = 30
@@ -121,7 +122,8 @@ def _after_round(author: Client, proposal: str, number: int, within_s: float) ->
         return now["round"] if now["status"] == "voting" and now["round"] > number else None
 
     late = Undecided(f"round {number} of {proposal} has not ended in time; `aegis doctor` says why")
-    return author._wait(attempt, within_s, lambda: late).result()
+    wait: Wait[Decision | int] = author._wait(attempt, within_s, lambda: late)
+    return wait.result()
 
 
 def _terms(author: Client, agents: list[str], round_s: int, options: Sequence[str]) -> dict[str, Any]:

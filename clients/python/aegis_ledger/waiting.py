@@ -12,13 +12,13 @@ T = TypeVar("T")
 
 # The time between requests that a node answers at once doubles from the first value to the second.
 FIRST_PAUSE_S, PAUSE_MAX_S = 0.02, 0.5
-# So many tasks can each hold a thread with a long poll. Further tasks ask again after pauses up to the second value.
+# So many tasks can each hold a thread with a long poll. Further tasks ask again, with longer pauses.
 _THREADS, TASK_PAUSE_MAX_S = BoundedSemaphore(16), 5.0
 
 
 class Wait(Generic[T]):
-    """`attempt` gets the seconds for which a node may delay its answer, at most `news_s`. It returns nothing if there
-    is no news. After `within_s`, the error from `late` is raised."""
+    """`attempt` gets the seconds for which a node may delay its answer, at most `news_s`. It returns nothing
+    if there is no news. After `within_s`, the error from `late` is raised."""
 
     def __init__(
         self, attempt: Callable[[int], T | None], within_s: float, news_s: int, late: Callable[[], Exception]

@@ -18,17 +18,22 @@ const SAMPLES: u32 = 2_000;
 
 pub(crate) struct DecisionLoad {
     token: String,
+    category: String,
     /// The agents `voter-1`, `voter-2` and so on. The seed of a key is the SHA-256 of its agent's id.
     voters: Vec<(String, SecretKey)>,
 }
 
 impl DecisionLoad {
-    pub(crate) fn new(token: &str, voters: u32) -> Self {
+    pub(crate) fn new(token: &str, category: &str, voters: u32) -> Self {
         let voter = |id: String| {
             let key = SecretKey::from_seed(Digest::of(&id).as_bytes());
             (id, key)
         };
-        Self { token: token.trim().to_owned(), voters: (1..=voters).map(|at| voter(format!("voter-{at}"))).collect() }
+        Self {
+            token: token.trim().to_owned(),
+            category: category.to_owned(),
+            voters: (1..=voters).map(|at| voter(format!("voter-{at}"))).collect(),
+        }
     }
 
     pub(crate) async fn run(self, address: SocketAddr, connections: u32, duration: Duration) -> Result<Value> {
@@ -37,7 +42,7 @@ impl DecisionLoad {
             let load = Arc::clone(&load);
             async move {
                 let (mut connection, mut times) = (LoadConnection::open(address, false).await?, Vec::new());
-                while start.elapsed() < duration {
+                while times.is_empty() || start.elapsed() < duration {
                     let began = Instant::now();
                     load.decide(&mut connection).await?;
                     times.push(began.elapsed());
@@ -53,7 +58,7 @@ impl DecisionLoad {
 
     async fn decide(&self, connection: &mut LoadConnection) -> Result<()> {
         let electorate = Vec::from_iter(self.voters.iter().map(|(id, _)| id));
-        let document = json!({"title": "Decision", "open": true, "electorate": electorate});
+        let document = json!({"title": "Decision", "open": true, "category": self.category, "electorate": electorate});
         let proposed = connection.ask("/proposals", Some(&self.token), Some(&document)).await?;
         let id = proposed["proposal_id"].as_str().context("the proposal has no id")?;
         let form = connection.ask(&format!("/proposals/{id}/ballot"), None, None).await?;

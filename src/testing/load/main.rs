@@ -27,15 +27,15 @@ async fn main() -> Result<()> {
             };
             Ok(serde_json::to_writer(std::io::stdout(), &plan.run().await?)?)
         }
-        ["decisions", address, token_file, voters, connections, seconds] => {
-            let load = decisions::DecisionLoad::new(&std::fs::read_to_string(token_file)?, voters.parse()?);
+        ["decisions", address, token_file, category, voters, connections, seconds] => {
+            let load = decisions::DecisionLoad::new(&std::fs::read_to_string(token_file)?, category, voters.parse()?);
             let seen = load.run(address.parse()?, connections.parse()?, Duration::from_secs(seconds.parse()?)).await?;
             Ok(serde_json::to_writer(std::io::stdout(), &seen)?)
         }
         ["signatures"] => Ok(serde_json::to_writer(std::io::stdout(), &decisions::signature_costs()?)?),
         _ => bail!(
             "usage: aegis-load http|grpc ADDRESS FILE CONNECTIONS SECONDS PER_SECOND
-       aegis-load decisions ADDRESS TOKEN_FILE VOTERS CONNECTIONS SECONDS
+       aegis-load decisions ADDRESS TOKEN_FILE CATEGORY VOTERS CONNECTIONS SECONDS
        aegis-load signatures
        aegis-load relay ROUND_TRIP_MS FROM:TO..."
         ),
