@@ -121,13 +121,13 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
     let vote = shell_blocks(&readme).find(|block| block.contains("curl")).unwrap().replace("127.0.0.1", &host());
     let verify = String::from_iter(readme.split_inclusive('\n').filter_map(|line| line.strip_prefix("$ ")));
     let text = paste(folder.path(), &pasted) + &paste(folder.path(), &[vote, setup.clone(), verify].concat());
-    for shown in ["\"approved\"", "certificate: 3 of 4 seats of epoch 0"] {
+    for shown in ["\"approved\"", "is final: yes, by the members", "50  (version 1, by prop_"] {
         assert!(readme.contains(shown) && text.contains(shown), "{text}");
     }
     let text = text + &paste(folder.path(), &(setup + &String::from_iter(shell_blocks(&tour))));
     for expected in [
         "vote_19_1 recorded: demo-1 votes for on prop_19",
-        "prop_21  approved",
+        "prop_22  approved",
         "the audit log is valid",
         "  decision  rejected",
         "prop_1, round 1, closing 1 of cluster ",

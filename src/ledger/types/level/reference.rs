@@ -1,4 +1,4 @@
-//! Writes the manual's list of the differences between levels.
+//! Writes the manual's list of the differences between the levels that nodes serve.
 
 use std::fs;
 
@@ -28,7 +28,7 @@ fn section(level: Level) -> String {
 fn page() -> String {
     let written = fs::read_to_string(PAGE).unwrap();
     let (introduction, _) = written.split_once(MARK).unwrap();
-    let sections = Level::ALL.into_iter().skip(1).rev().map(section);
+    let sections = Level::ALL.into_iter().filter(|it| it.reaches(Level::OLDEST_SERVED)).rev().map(section);
     format!("{introduction}{MARK}{}", String::from_iter(sections))
 }
 
