@@ -731,9 +731,9 @@ export class BaseClient {
    */
   async #lastDecision(proposal) {
     try {
-      const decision = await this.#decision(proposal);
+      const { decision, results } = await this.#decision(proposal);
       const { statement } = decision;
-      const { pending, conflict } = statement.outcome === 'approved' ? await this.get(pathOf(proposal, 'results')) : {};
+      const { pending, conflict } = statement.outcome === 'approved' ? results : {};
       if ('next_round' in statement || statement.outcome === 'contested' || pending) {
         return undefined;
       }
@@ -765,19 +765,21 @@ export class BaseClient {
   }
 
   /**
+   * Returns the last certified decision, and the node's results.
    * @param {string} proposal
-   * @returns {Promise<Decision>}
+   * @returns {Promise<{ decision: Decision, results: Members }>}
    */
   async #decision(proposal) {
     const certificate = await this._read(pathOf(proposal, 'certificate'));
-    const document = await this._read(pathOf(proposal, 'document'));
     const said = agreed(certificate);
+    /** @type {Members | Promise<Members>} */
+    const asked = 'voting' in said.statement ? this.get(pathOf(proposal, 'results')) : {};
+    const [document, results] = await Promise.all([this._read(pathOf(proposal, 'document')), asked]);
     /** @type {Members} */
     const file = { certificate };
     if (await sha256(document) === said.statement.proposal_digest || !document.includes(ERASED_TITLE)) {
       file.document = document;
     }
-    const results = 'voting' in said.statement ? await this.get(pathOf(proposal, 'results')) : {};
     if (results.full_result) {
       file.result = canonical(results.full_result);
     }
@@ -786,7 +788,7 @@ export class BaseClient {
     if (decision.statement.proposal !== proposal) {
       throw new Invalid(`the certificate of ${proposal} belongs to ${decision.statement.proposal}`);
     }
-    return decision;
+    return { decision, results };
   }
 
   /**

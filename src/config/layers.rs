@@ -474,7 +474,7 @@ mod tests {
     fn errors_name_the_key_and_the_line() {
         for (text, expected) in [
             ("one = 1", "line 1: `one`: invalid type: integer `1`, expected struct One"),
-            ("[one]\ncount = '1'", "line 2: `one.count`: invalid type: string \"1\", expected u32"),
+            ("[one]\ncount = '1'", "line 2: `one.count`: write `1` without quotation marks"),
             ("[one]\ncount = -1", "line 2: `one.count`: invalid value: integer `-1`, expected u32"),
             ("[one]\ncount = 4294967296", "line 2: `one.count`: invalid value: integer `4294967296`, expected u32"),
             ("[one]\ncount = 1.0", "line 2: `one.count`: invalid type: floating point `1.0`, expected u32"),

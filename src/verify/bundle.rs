@@ -19,6 +19,8 @@ use crate::in_order::{ReceiverStopped, in_order};
 
 /// The size of the read buffer, in bytes.
 const READ_BYTES: usize = 64 << 10;
+/// A shorter bundle is parsed in memory, which is several times faster than from a reader.
+const WHOLE_BYTES_MAX: u64 = 1 << 20;
 /// The field that is read in the second pass.
 const BALLOTS: &str = "ballots";
 const ELECTORATE: &str = "electorate";
@@ -120,10 +122,14 @@ impl BundleReader {
         T: FnMut(&str, Box<RawValue>) -> Result<(), ReceiverStopped>,
     {
         self.0.rewind().map_err(BundleError::Read)?;
-        let source = BufReader::with_capacity(READ_BYTES, &mut self.0);
-        let mut reader = serde_json::Deserializer::from_reader(source);
-        let text = reader.deserialize_map(members);
-        let text = text.and_then(|text| reader.end().map(|()| text));
+        let mut start = Vec::new();
+        (&mut self.0).take(WHOLE_BYTES_MAX).read_to_end(&mut start).map_err(BundleError::Read)?;
+        let text = if (start.len() as u64) < WHOLE_BYTES_MAX {
+            members.read_from(serde_json::Deserializer::from_slice(&start))
+        } else {
+            let source = BufReader::with_capacity(READ_BYTES, start.as_slice().chain(&mut self.0));
+            members.read_from(serde_json::Deserializer::from_reader(source))
+        };
         text.map_err(|source| if source.is_io() { BundleError::Read(source.into()) } else { BundleError::Json(source) })
     }
 }
@@ -164,6 +170,20 @@ struct ObjectMembers<R, T> {
     reading: R,
     /// Called with the name of a field and each of its items.
     take: T,
+}
+
+impl<R, T> ObjectMembers<R, T>
+where
+    R: Fn(&str) -> FieldReading,
+    T: FnMut(&str, Box<RawValue>) -> Result<(), ReceiverStopped>,
+{
+    fn read_from<'de>(
+        self,
+        mut reader: serde_json::Deserializer<impl serde_json::de::Read<'de>>,
+    ) -> serde_json::Result<String> {
+        let text = reader.deserialize_map(self)?;
+        reader.end().map(|()| text)
+    }
 }
 
 impl<'de, R, T> Visitor<'de> for ObjectMembers<R, T>

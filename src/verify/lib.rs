@@ -41,6 +41,7 @@ mod in_order;
 mod issued;
 mod many_bundles;
 mod meeting;
+mod memory;
 mod minutes;
 mod minutes_fault;
 mod parameter;

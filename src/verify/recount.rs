@@ -28,7 +28,7 @@ use crate::decision_file::DecisionFile;
 use crate::epochs::{Decision, Epochs, describe_seats};
 use crate::fault::CheckFault;
 use crate::issued::{self, Pin};
-use crate::many_bundles::VerifierMemory;
+use crate::memory::VerifierMemory;
 use anchor::Anchor;
 use approvers::Approvers;
 use body_ballots::BodyBallots;

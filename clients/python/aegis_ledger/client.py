@@ -777,15 +777,15 @@ class Client:
     def _last_decision(self, proposal: str) -> Decision | None:
         """Returns the decision after which no further round follows, if there is one yet."""
         try:
-            decision = self._decision(proposal)
+            decision, results = self._decision(proposal)
         except Refused as refused:
             if refused.code != "not_certified":
                 raise
             return None if self._has_committee() else self._unproved_decision(proposal)
         goes_on = "next_round" in decision.statement or decision.statement["outcome"] == "contested"
-        is_approved = decision.statement["outcome"] == "approved"
-        results = self.get(_path(proposal, "results")) if is_approved else {"pending": False}
-        return None if goes_on or results["pending"] else with_conflict(decision, results.get("conflict"))
+        if goes_on or decision.statement["outcome"] != "approved":
+            return None if goes_on else decision
+        return None if results["pending"] else with_conflict(decision, results.get("conflict"))
 
     def _unproved_decision(self, proposal: str) -> Decision | None:
         if not self.accept_uncertified:
@@ -798,19 +798,21 @@ class Client:
         document = parse_json(self._read(_path(proposal, "document")))
         return with_conflict(Decision("", statement, document, result), found.get("conflict"))
 
-    def _decision(self, proposal: str) -> Decision:
+    def _decision(self, proposal: str) -> tuple[Decision, dict[str, Any]]:
+        """Returns the last certified decision, and the node's results."""
         certificate = self._read(_path(proposal, "certificate"))
         document, said = self._read(_path(proposal, "document")), agreed(certificate)
         file = {"certificate": certificate}
         if sha256(document) == said["statement"]["proposal_digest"] or ERASED_TITLE not in document:
             file["document"] = document
-        if "voting" in said["statement"] and (result := self.get(_path(proposal, "results")).get("full_result")):
+        results = self.get(_path(proposal, "results")) if "voting" in said["statement"] else {}
+        if result := results.get("full_result"):
             file["result"] = canonical(result)
         changes = self._committee_changes() if said["epoch"] != "0" else []
         decision = verify_round(canonical(file), self._trusted(), changes, self._founded)
         if decision.statement["proposal"] != proposal:
             raise Invalid(f"the certificate of {proposal} belongs to {decision.statement['proposal']}")
-        return decision
+        return decision, results
 
     def _verdict(self, proposal: str, expected: Expectation, wait_s: int) -> Verdict | None:
         """Returns the verdict, if there is one yet."""

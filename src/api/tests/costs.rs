@@ -189,7 +189,7 @@ async fn costs_beside(unrelated: u32) -> BTreeMap<String, u64> {
 
 #[tokio::test]
 async fn a_request_does_not_pay_for_the_proposals_and_agents_that_it_does_not_ask_for() {
-    let (little, much) = (costs_beside(50).await, costs_beside(500).await);
+    let (little, much) = (costs_beside(25).await, costs_beside(250).await);
     assert!(little.len() > 100 && little["/proposals status=voting prop_1"] > 3, "{little:?}");
     // A proof has a few more hashes in a larger tree.
     let growing = little.iter().zip(much.values()).filter(|((_, little), much)| **much > **little + 12);

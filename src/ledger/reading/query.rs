@@ -66,7 +66,7 @@ pub use crate::entry::post_quantum::{key_lists, post_quantum_keys};
 pub use crate::look::records::{logo, look, space_of_host};
 pub use crate::meetings::tables::{attendance, attendee, meeting, meeting_log, meeting_rules, meetings, minutes_text};
 pub use crate::memory::state::spaces::{space_of, space_of_agent};
-pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
+pub use crate::secret::progress::{secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_key_outlines, joint_keys, seat_tasks};
 pub use crate::signers::decided::signer;
 pub use crate::signers::revocation::is_revoked;
@@ -108,7 +108,7 @@ pub use panel::panel;
 pub use parameters::{
     ParameterEvidence, conflict_at, parameter_evidence, parameter_history, parameters, replaced_values,
 };
-pub use proposal_lists::{ProposalFilter, proposal_records, proposals};
+pub use proposal_lists::{ProposalFilter, oldest_sealed_round, proposal_records, proposals};
 pub use reasons::each_reason;
 pub use requests::{answer, receipt};
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};

@@ -4,12 +4,11 @@ use aegis_crypto::committee::SeatNo;
 
 use super::certificate::KeyCertificate;
 use super::tasks::{joint_key_of, joint_key_outlines};
-use crate::query::{ProposalFilter, proposal_records};
 use crate::tables::{
     Archive, ArchiveError, ClosingRecord, CoreRecord, Genesis, JointKeyRecord, KeyQueueRecord, KeyStage,
     PartialDecryptionsRecord, ProposalRecord, Record, RoundRecord, Table, epochs, key,
 };
-use crate::types::{LedgerTime, Outcome, ProposalNo, SeatName, Status};
+use crate::types::{LedgerTime, Outcome, ProposalNo, SeatName};
 
 /// A secret vote that has no result yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,12 +93,14 @@ pub(crate) fn waiting_secret_votes(archive: &dyn Archive) -> Result<Vec<Proposal
     Ok(waiting)
 }
 
-/// Returns the round that has waited longest for its decryption.
-pub fn oldest_sealed_round(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<SealedRound>, ArchiveError> {
+/// Returns the round of these proposals that has waited longest for its decryption.
+pub(crate) fn oldest_sealed_among(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    records: Vec<ProposalRecord>,
+) -> Result<Option<SealedRound>, ArchiveError> {
     let mut sealed = Vec::new();
-    let filter =
-        ProposalFilter { statuses: vec![Status::Voting], outcome: Some(Outcome::Sealed), ..Default::default() };
-    for record in proposal_records(archive, &filter, None, usize::MAX)?.items {
+    for record in records {
         if let Some(joint_key) = joint_key_of(archive, record.no)?
             && let SecretStage::Sealed(round) = stage(archive, genesis, &record, &joint_key)?
         {

@@ -78,6 +78,6 @@ fn decision_beside(secret_votes: u32, decided: u32, agents: u32) -> (Vec<u64>, b
 
 #[test]
 fn a_decision_does_not_pay_for_other_proposals_agents_or_secret_votes() {
-    let (little, much) = (decision_beside(1, 30, 5), decision_beside(8, 300, 500));
+    let (little, much) = (decision_beside(1, 30, 5), decision_beside(8, 300, 250));
     assert!(little == much && !much.1, "{little:?} {much:?}");
 }

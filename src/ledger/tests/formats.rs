@@ -139,8 +139,8 @@ fn refusals_are_stored_in_the_format_of_the_level() {
 #[test]
 fn the_ids_and_names_of_tables_have_not_changed() {
     let ids: Vec<_> = Table::ALL.map(Table::id).into();
-    assert_eq!(ids, (0..110).collect::<Vec<u8>>());
-    assert_eq!(Table::from_id(110), None);
+    assert_eq!(ids, (0..112).collect::<Vec<u8>>());
+    assert_eq!(Table::from_id(112), None);
     assert_eq!(
         Table::ALL.map(Table::name).join(" "),
         "core agents proposals open_proposals documents electorates tallies ballots \
@@ -161,7 +161,7 @@ fn the_ids_and_names_of_tables_have_not_changed() {
          rules_for_meetings meetings keys_of_meetings logs_of_meetings attendance texts_of_minutes \
          roles_of_learners weights_of_reports further_appellants truths \
          awaited_verdicts verdicts logs_of_verdicts subtrees_of_verdicts unsigned_heads signed_heads \
-         values_of_parameters versions_of_parameters numbers_of_parameters last_decisions changes_of_decisions"
+         values_of_parameters versions_of_parameters numbers_of_parameters last_decisions changes_of_decisions index_of_proposals index_of_events"
     );
 }
 

@@ -9,7 +9,7 @@ use crate::checkpoint::verify_checkpoint;
 use crate::checks::{Checks, VerifyError};
 use crate::epochs::Epochs;
 use crate::fault::{CheckFault, same};
-use crate::many_bundles::VerifierMemory;
+use crate::memory::VerifierMemory;
 use crate::recount::count::RecountResult;
 
 /// Checks that the bundle's audit entry records exactly this closing.

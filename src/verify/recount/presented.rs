@@ -6,7 +6,7 @@ use aegis_crypto::{Fingerprint, Signatures};
 use aegis_ledger::{Attested, BallotFault, FrozenTerms, Genesis, RecountError, SignedBallot};
 
 use crate::fault::CheckFault;
-use crate::many_bundles::VerifierMemory;
+use crate::memory::VerifierMemory;
 
 /// A ballot whose key is proven to belong to the voter.
 pub(crate) struct PreparedBallot {

@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 
 use super::rows::{Page, Rows};
 use super::{ApprovalEnding, ProposalView, approval, with_tally};
+use crate::secret::progress::{SealedRound, oldest_sealed_among};
 use crate::secret::waiting_secret_votes;
 use crate::tables::proposal_index::{IndexCondition, IndexTerm};
-use crate::tables::{Archive, ArchiveError, Index, ProposalRecord, Record as _, Table, key, last_number};
+use crate::tables::{Archive, ArchiveError, Genesis, Index, ProposalRecord, Record as _, Table, key, last_number};
 use crate::types::{AgentId, LedgerTime, Outcome, Principal, ProposalNo, ProposalType, Status};
 
 /// The filter of a list of proposals. All of its conditions must be met.
@@ -99,6 +100,13 @@ pub fn proposal_records(
         let record = ProposalRecord::decode(value)?;
         Ok((record.no, filter.keep(archive, Some(record))?))
     })
+}
+
+/// Returns the round that has waited longest for its decryption.
+pub fn oldest_sealed_round(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<SealedRound>, ArchiveError> {
+    let filter =
+        ProposalFilter { statuses: vec![Status::Voting], outcome: Some(Outcome::Sealed), ..Default::default() };
+    oldest_sealed_among(archive, genesis, proposal_records(archive, &filter, None, usize::MAX)?.items)
 }
 
 /// Finds active proposals without the index, through the table of open proposals and the joint keys.
