@@ -3,19 +3,15 @@
 //! zstd makes the tables a quarter smaller than LZ4 does, but released versions cannot read it. So it is used only beside
 //! rows of a level that they do not know either.
 
-use std::ops::ControlFlow;
-
 use aegis_ledger::{ArchiveError, Table};
 
 use crate::generation::GenerationReader;
 
 pub(crate) fn allows_zstd(tables: &GenerationReader<'_>) -> Result<bool, ArchiveError> {
-    let mut has_row = false;
     for table in Table::ALL.into_iter().filter(|table| table.level().allows_zstd()) {
-        tables.scan_once(table, &mut |_, _| {
-            has_row = true;
-            ControlFlow::Break(())
-        })?;
+        if tables.has_rows(table)? {
+            return Ok(true);
+        }
     }
-    Ok(has_row)
+    Ok(false)
 }

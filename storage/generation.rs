@@ -8,7 +8,7 @@
 use std::ops::ControlFlow;
 use std::sync::{Arc, Once};
 
-use aegis_ledger::{ArchiveError, ScanOrder, Table};
+use aegis_ledger::{ArchiveError, Change, RowGroup, ScanOrder, Table};
 use bytes::Bytes;
 use rocksdb::{BoundColumnFamily, ReadOptions, SnapshotWithThreadMode};
 use self_cell::self_cell;
@@ -16,6 +16,7 @@ use self_cell::self_cell;
 use crate::applied::Applied;
 use crate::codec::{self, key};
 use crate::database::Database;
+use crate::hot_rows::HotRows;
 use crate::schema::{Db, Family, ZSTD_LEVEL, owned_key, table_end, with_key};
 use crate::versions::RowVersions;
 
@@ -25,6 +26,7 @@ pub(crate) struct GenerationOwner {
     pub(crate) number: u64,
     zstd: Once,
     versions: RowVersions,
+    hot_rows: HotRows,
 }
 
 /// The open column families of a generation, in the order of [`Family::ALL`].
@@ -59,21 +61,24 @@ impl Generation {
     /// Returns the column families of generation `number`, or `None` if one is missing.
     pub(crate) fn of(database: Arc<Database>, number: u64) -> Option<Self> {
         let zstd = Once::new();
-        Self::try_new(GenerationOwner { database, number, zstd, versions: RowVersions::new() }, |owner| {
-            let handle = |family: Family| {
-                let column = family.column(owner.number);
-                owner.database.db.cf_handle(&column).ok_or(())
-            };
-            Ok::<_, ()>(Columns {
-                handles: [
-                    handle(Family::Ledger)?,
-                    handle(Family::Ballots)?,
-                    handle(Family::Events)?,
-                    handle(Family::Audit)?,
-                ],
-                read: ReadOptions::default(),
-            })
-        })
+        Self::try_new(
+            GenerationOwner { database, number, zstd, versions: RowVersions::new(), hot_rows: HotRows::new() },
+            |owner| {
+                let handle = |family: Family| {
+                    let column = family.column(owner.number);
+                    owner.database.db.cf_handle(&column).ok_or(())
+                };
+                Ok::<_, ()>(Columns {
+                    handles: [
+                        handle(Family::Ledger)?,
+                        handle(Family::Ballots)?,
+                        handle(Family::Events)?,
+                        handle(Family::Audit)?,
+                    ],
+                    read: ReadOptions::default(),
+                })
+            },
+        )
         .ok()
     }
 
@@ -87,6 +92,30 @@ impl Generation {
 
     pub(crate) fn versions(&self) -> &RowVersions {
         &self.borrow_owner().versions
+    }
+
+    /// Tells readers that the next write changes a row.
+    pub(crate) fn announce(&self, change: &Change) {
+        self.versions().announce(change.table, &change.key);
+        self.borrow_owner().hot_rows.announce(change, self.versions().finished() + 1);
+    }
+
+    /// Returns a row as a reader sees it that has at least so many `writes`, if that needs no read of the database.
+    pub(crate) fn row_in_memory(
+        &self,
+        table: Table,
+        key: &[u8],
+        writes: u64,
+    ) -> Result<Option<Option<Vec<u8>>>, ArchiveError> {
+        Ok(if self.never_had_rows(table)? { Some(None) } else { self.borrow_owner().hot_rows.get(table, key, writes) })
+    }
+
+    /// Returns true if a table is empty in all views of this generation, as those of unused features are.
+    pub(crate) fn never_had_rows(&self, table: Table) -> Result<bool, ArchiveError> {
+        let is_empty = || self.latest().has_rows(table).map(|has_rows| !has_rows);
+        // The order matters: a write is announced before the first check can see it.
+        Ok(self.borrow_owner().hot_rows.was_empty(table, is_empty)?
+            && self.versions().last_write(RowGroup { table, prefix: None }) == 0)
     }
 
     pub(crate) fn columns(&self) -> &Columns<'_> {
@@ -176,6 +205,15 @@ impl GenerationReader<'_> {
         options.fill_cache(false);
         options.set_readahead_size(READAHEAD_BYTES);
         self.walk(table, options, ScanOrder::Ascending, visit)
+    }
+
+    pub(crate) fn has_rows(&self, table: Table) -> Result<bool, ArchiveError> {
+        let mut has_rows = false;
+        self.scan(table, &[], None, ScanOrder::Ascending, &mut |_, _| {
+            has_rows = true;
+            ControlFlow::Break(())
+        })?;
+        Ok(has_rows)
     }
 
     fn bounds(&self, table: Table, from: &[u8], to: Option<&[u8]>) -> ReadOptions {

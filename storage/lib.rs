@@ -60,6 +60,7 @@ mod engine;
 mod fatal;
 mod files;
 mod generation;
+mod hot_rows;
 mod identity;
 mod lock;
 mod log;

@@ -48,7 +48,7 @@ impl StateBatch {
         let mut count = 0;
         for change in changes {
             check_size(change)?;
-            generation.versions().announce(change.table, &change.key);
+            generation.announce(change);
             if change.value.is_some() && change.table.level().allows_zstd() {
                 generation.use_zstd();
                 generation.database().zstd_mark.set();

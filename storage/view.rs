@@ -94,7 +94,8 @@ impl StoreView {
 
 impl Archive for StoreView {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-        self.reader().get(table, key)
+        let known = self.frozen.borrow_owner().row_in_memory(table, key, self.writes)?;
+        known.map_or_else(|| self.reader().get(table, key), Ok)
     }
 
     fn scan(
@@ -105,6 +106,9 @@ impl Archive for StoreView {
         order: ScanOrder,
         visit: &mut dyn FnMut(&[u8], &[u8]) -> ControlFlow<()>,
     ) -> Result<(), ArchiveError> {
+        if self.frozen.borrow_owner().never_had_rows(table)? {
+            return Ok(());
+        }
         self.reader().scan(table, from, to, order, visit)
     }
 
@@ -130,7 +134,8 @@ impl LiveTables {
 
 impl Archive for LiveTables {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
-        self.generation.latest().get(table, key)
+        let known = self.generation.row_in_memory(table, key, self.generation.versions().finished())?;
+        known.map_or_else(|| self.generation.latest().get(table, key), Ok)
     }
 
     fn scan(
@@ -141,6 +146,9 @@ impl Archive for LiveTables {
         order: ScanOrder,
         visit: &mut dyn FnMut(&[u8], &[u8]) -> ControlFlow<()>,
     ) -> Result<(), ArchiveError> {
+        if self.generation.never_had_rows(table)? {
+            return Ok(());
+        }
         self.generation.latest().scan(table, from, to, order, visit)
     }
 }

@@ -123,7 +123,19 @@ async fn a_space_does_not_pay_for_the_others() {
 }
 
 /// These routes are about all decisions or agents of a space, or about a number of the newest ones.
-const OF_THE_WHOLE_SPACE: [&str; 0] = [];
+const OF_THE_WHOLE_SPACE: [&str; 11] = [
+    "/analysis/agreement",
+    "/analysis/blocs",
+    "/analysis/clusters",
+    "/analysis/deadlocks",
+    "/analysis/health",
+    "/analysis/newcomers",
+    "/analysis/outcomes",
+    "/analysis/summary",
+    "/audit/export",
+    "/audit/verify",
+    "/proposals/{id}/advice",
+];
 
 /// The filters of lists, beside which each route is read once more.
 const FILTERS: [(&str, &str); 10] = [

@@ -164,7 +164,7 @@ fn missing(what: &str, no: ProposalNo) -> ArchiveError {
 }
 
 /// Returns the numbers of the proposals that are not closed, in ascending order.
-pub(crate) fn open_proposals(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
+fn open_proposals(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
     let mut numbers = Vec::new();
     let mut strays = 0_u64;
     archive.scan(Table::Open, &[], None, ScanOrder::Ascending, &mut |row_key, _| {

@@ -13,7 +13,6 @@ pub(crate) mod tally;
 pub(crate) mod voting_rights;
 
 pub(crate) use key_stock::SECRET_BALLOTS_PARAMETER;
-pub(crate) use load::open_proposals;
 pub(crate) use poll::{HOPS_MAX, Poll};
 pub(crate) use signers::{
     AdmittedForSigner, FORMER_KEYS_MAX, KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerEffect,

@@ -157,3 +157,29 @@ fn a_store_reports_its_size_and_the_free_space() {
     let space = store.space().unwrap();
     assert!(space.free_bytes <= space.total_bytes);
 }
+
+/// The newest rows of some tables, and the absence of any, are known without the database.
+#[test]
+fn every_view_reads_the_rows_of_its_own_moment() {
+    let folder = DataFolder::new();
+    let store = folder.open();
+    append(&store, records(0..10));
+    let key = |number: u16| number.to_be_bytes();
+    let values = [None, Some(vec![1]), Some(vec![2]), Some(vec![3; 10_000]), None, Some(vec![4])];
+    let mut views = vec![store.view()];
+    assert_eq!(store.tables().get(Table::Closings, &key(0)).unwrap(), None);
+    for (index, value) in (1..).zip(&values[1..]) {
+        let change = |number| match value {
+            Some(value) => put(Table::Closings, &key(number), value),
+            None => delete(Table::Closings, &key(number)),
+        };
+        store.commit_state(&Vec::from_iter((0..700).map(change)), &applied(index)).unwrap();
+        views.push(store.view());
+        for number in 0..700 {
+            assert_eq!(&store.tables().get(Table::Closings, &key(number)).unwrap(), value);
+            for (view, value) in views.iter().zip(&values) {
+                assert_eq!(&view.get(Table::Closings, &key(number)).unwrap(), value);
+            }
+        }
+    }
+}

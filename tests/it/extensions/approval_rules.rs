@@ -57,8 +57,9 @@ async fn a_rule_names_the_approvers_and_who_may_override_it() {
     }
     assert_eq!(asked.end().0, Some(120));
     let all = four.ok(&["approvals", "--all"]);
-    for end in ["prop_1 used 2 of 2 a", "prop_2 refused 0 of 1 a"] {
-        assert!(has_line(&all, end), "{end}: {all}");
+    for (id, end) in [("prop_1", "used 2 of 2 b, c a"), ("prop_2", "refused 0 of 1 a")] {
+        let line = all.lines().find(|line| line.starts_with(id)).unwrap();
+        assert!(has_line(line.split_once("UTC").unwrap().1, end), "{end}: {all}");
     }
     // Nobody can ask for fewer approvals than the rule demands.
     let weaker = ["--rule", "production", "--need", "1"];

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use aegis_locks::Mutex;
 
 use super::core;
+use super::proposal_lists::{ProposalFilter, proposal_records};
 use super::rows::{Page, Rows};
-use crate::memory::{EntrySpace, ProposalSpace, SpaceRecord, open_proposals};
-use crate::tables::{Archive, ArchiveError, ProposalRecord, Record, Table, key};
-use crate::types::{Name, SpaceId};
+use crate::memory::{EntrySpace, ProposalSpace, SpaceRecord};
+use crate::tables::{Archive, ArchiveError, Record, Table, key};
+use crate::types::{Name, SpaceId, Status};
 
 /// Lists all spaces except `default`, sorted by id. The list begins after `after`.
 pub fn spaces(
@@ -41,15 +42,17 @@ pub fn space(archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, 
 /// Returns the number of undecided proposals in each space that the archive shows.
 pub fn undecided(archive: &dyn Archive) -> Result<BTreeMap<SpaceId, u32>, ArchiveError> {
     let mut undecided = BTreeMap::new();
-    for no in open_proposals(archive)? {
-        let Some(ProposalSpace(space)) = ProposalSpace::read(archive, no)? else {
-            continue;
-        };
-        let record = ProposalRecord::read(archive, no)?;
-        if record.is_some_and(|record| record.status.is_active()) {
-            let count = undecided.entry(space).or_insert(0_u32);
-            *count = count.saturating_add(1);
+    let active = ProposalFilter { statuses: vec![Status::Draft, Status::Review, Status::Voting], ..Default::default() };
+    let mut next = Some(None);
+    while let Some(before) = next {
+        let page = proposal_records(archive, &active, before, usize::MAX)?;
+        for record in page.items {
+            if let Some(ProposalSpace(space)) = ProposalSpace::read(archive, record.no)? {
+                let count = undecided.entry(space).or_insert(0_u32);
+                *count = count.saturating_add(1);
+            }
         }
+        next = page.next.map(Some);
     }
     Ok(undecided)
 }
