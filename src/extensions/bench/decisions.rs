@@ -242,7 +242,7 @@ impl DecisionMeasurement<'_> {
         batch: usize,
     ) -> Result<(), BenchError> {
         let sign = |(form, voter): (&'v BallotForm, &'v TemporaryAgent)| {
-            voter.signer().vote(form, &VoterInput::plain(choice(form, voter)))
+            voter.signer().vote(form, &VoterInput::plain(choice(form, self.voters, voter)))
         };
         let requests = stream::iter(ballots.map(sign)).chunks(batch);
         let sent = requests.map(|votes| self.send(votes)).map(Ok);
@@ -271,10 +271,12 @@ impl DecisionMeasurement<'_> {
     }
 }
 
-/// Three of four ballots are for the proposal. Voters who always agree would cause evidence in every decision.
-fn choice(form: &BallotForm, voter: &TemporaryAgent) -> Choice {
-    let drawn = BuildHasherDefault::<DefaultHasher>::new().hash_one((form.proposal, voter.id.as_str()));
-    if drawn.is_multiple_of(4) { Choice::Against } else { Choice::For }
+/// One of each four voters is against, each time another one, so the proposal passes in its first round. Voters who always
+/// agree would cause evidence in every decision.
+fn choice(form: &BallotForm, voters: &[TemporaryAgent], voter: &TemporaryAgent) -> Choice {
+    let place = voters.element_offset(voter).filter(|place| place / 4 < voters.len() / 4);
+    let drawn = |place: usize| BuildHasherDefault::<DefaultHasher>::new().hash_one((form.proposal, place / 4));
+    if place.is_some_and(|place| drawn(place) % 4 == place as u64 % 4) { Choice::Against } else { Choice::For }
 }
 
 impl MeasuredRun for DecisionRun {
