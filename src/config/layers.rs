@@ -482,7 +482,7 @@ mod tests {
                 "[one]\ncount = 0xffff_ffff_ffff_ffff_ffff_ffff_ffff_ffff_f",
                 "line 2: `one.count`: 0xfffffffffffffffffffffffffffffffff is too large",
             ),
-            ("[one]\nflag = 'yes'", "line 2: `one.flag`: invalid type: string \"yes\", expected a boolean"),
+            ("[one]\nflag = 'yes'", "line 2: `one.flag`: expected true or false, and not a text"),
             ("[one]\ntext = 2020-01-01", "line 2: `one.text`: invalid type: time 2020-01-01, expected a string"),
             ("[items]", "line 1: `items`: write `[[items]]`, since there can be several"),
             ("[[one]]", "line 1: `one`: write `[one]`, and only once"),
