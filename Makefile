@@ -60,8 +60,12 @@ test-all: test-deps mdbook ## Run all tests, also those that need root or a brow
 	@tests/run.py all --crate="$(CRATE)" --names="$(T)"
 
 .PHONY: test-rest
-test-rest: test-deps mdbook ## Run the tests that `make test` leaves out
+test-rest: test-deps mdbook ## Run the tests that `make test` leaves out, except the longest
 	@tests/run.py rest
+
+.PHONY: test-long
+test-long: test-deps mdbook ## Run the longest simulations, searches and journeys in a browser
+	@tests/run.py long
 
 .PHONY: frameworks-test
 frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and LangGraph in the real frameworks

@@ -115,7 +115,7 @@ def matching(tests: set[str], patterns: str) -> set[str]:
 
 
 def check_patterns(tests: set[str]) -> None:
-    for pattern in " ".join([suite.COMPUTING, *suite.TOOLS.values()]).split():
+    for pattern in " ".join([suite.COMPUTING, suite.LONG, *suite.TOOLS.values()]).split():
         if not matching(tests, pattern):
             sys.exit(f"tests/suite.py names `{pattern}`, but there is no such test.")
 
@@ -206,7 +206,8 @@ def report(results: list[Result]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("part", choices=["core", "rest", "all", "tools"], help="`tools` lists what all tests need")
+    parser.add_argument("part", choices=["core", "rest", "long", "all", "tools"],
+                        help="`tools` lists what all tests need")
     parser.add_argument("--crate", default="")
     parser.add_argument("--names", default="", help="run the tests whose names contain one of these words")
     args = parser.parse_args()
@@ -221,7 +222,8 @@ def main() -> None:
     if not args.crate and args.part != "core":
         check_patterns(tests)
     rest = {test for binary in binaries for test in binary.rest}
-    tests = {"core": tests - rest, "rest": rest, "all": tests}[args.part]
+    long = matching(rest, suite.LONG)
+    tests = {"core": tests - rest, "rest": rest - long, "long": long, "all": tests}[args.part]
     tests = {test for test in tests if any(word in test for word in args.names.split() or [""])}
     folders = [Path("tests/it") if it.crate == "aegis" else it.folder for it in binaries if it.tests & tests]
     skipped, remedy = lacking_tools(tests, needed_by_sources(folders))
@@ -229,7 +231,7 @@ def main() -> None:
     if not tests:
         sys.exit(remedy or "No test matches. Check CRATE and T.")
 
-    if args.part != "rest" and not args.names:
+    if args.part in ("core", "all") and not args.names:
         for package in chosen:
             if any(target["doctest"] for target in package["targets"]):
                 subprocess.run([*CARGO_TEST, *selecting(package), "--doc"], check=True)

@@ -11,6 +11,18 @@ COMPUTING = """
     results::every_outcome twins:: types:: watermarks::
 """
 
+# `make test-long` runs these instead of `make test-rest`. With them, CI would exceed its time on a slow machine.
+LONG = """
+    coalitions::the_search_finds results::every_outcome
+    seeds::a_liar_ends seeds::appeals_are seeds::ballots_ seeds::members_leave seeds::the_follower
+    seeds::the_unscripted_liar
+    operations::life:: linearizability::the_checker disasters::three_running outputs::a_closed outputs::a_full
+    consent::no_command tools::a_guarded_call_reaches safe::a_safe_pays
+    pages::every_open_page pages::every_form_keeps pages::a_club pages::a_cooperative pages::a_visitor
+    pages::an_owner_invites pages::a_member_proposes pages::a_newcomer_votes_in_firefox
+    pages::members_recover pages::members_write pages::members_propose pages::members_elect
+"""
+
 BOTH_CLIENTS = """
     committee::signers:: committee::thresholds:: operations::erasures:: shipping::packages:: extensions::clients::
     extensions::coauthors:: extensions::examples:: extensions::networks:: extensions::one_key:: extensions::pages::

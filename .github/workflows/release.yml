@@ -5,8 +5,10 @@ permissions: {contents: write, id-token: write}
 jobs:
   audit:
     uses: ./.github/workflows/audit.yml
+  long:
+    uses: ./.github/workflows/long.yml
   release:
-    needs: audit
+    needs: [audit, long]
     runs-on: ubuntu-latest
     timeout-minutes: 300
     # The tests need Debian's packages, and the right to create namespaces.
