@@ -60,11 +60,10 @@ pub(super) struct ExportCounts {
     pub(super) without_keys: u64,
 }
 
-/// What an export may have to save of a proposal.
 struct ProposalChanges {
     record: String,
     is_changed: bool,
-    /// The files that it may have gained, each with its request.
+    /// The files that the proposal may have gained since the last export, each with its request.
     follow_ups: Vec<(String, Target<Raw>)>,
 }
 
@@ -380,7 +379,7 @@ impl<'e> Exporter<'e> {
         let digest = self.certified.get(&proposal.proposal_id).unwrap_or(&proposal.digest);
         // An author can choose this title too.
         let may_be_erased = proposal.title == ERASED;
-        if !may_be_erased && self.folder.content(name).is_some_and(|saved| Digest::of(saved) == *digest) {
+        if !may_be_erased && self.folder.content(name)?.is_some_and(|saved| Digest::of(saved) == *digest) {
             return Ok(true);
         }
         let found = existing(self.client.document(proposal.proposal_id).await)?;
@@ -399,7 +398,7 @@ impl<'e> Exporter<'e> {
             let lines = changes.into_iter().map(|it| format!("{}\n", serde_json::Value::from(it)));
             // A restored cluster may have lost a committee whose certificates the folder has.
             let text = String::from_iter(lines);
-            if self.folder.content(COMMITTEES).is_none_or(|saved| !saved.starts_with(text.as_bytes())) {
+            if self.folder.content(COMMITTEES)?.is_none_or(|saved| !saved.starts_with(text.as_bytes())) {
                 self.folder.write(COMMITTEES, &text)?;
             }
         }

@@ -121,6 +121,6 @@ impl ExportFolder<'_> {
     }
 }
 
-fn unreadable(path: &Path) -> impl FnOnce(io::Error) -> Failure {
+pub(super) fn unreadable(path: &Path) -> impl FnOnce(io::Error) -> Failure {
     Failure::context(format!("cannot read {}", path.display()))
 }

@@ -9,7 +9,7 @@ use aegis_files::batch::FileBatch;
 use aegis_files::secret::FILE_MODE;
 use tempfile::NamedTempFile;
 
-use super::folder::ExportFolder;
+use super::folder::{ExportFolder, unreadable};
 use crate::terminal::failure::Failure;
 
 /// The manifest leaves out hidden folders.
@@ -35,13 +35,17 @@ impl<'p> ExportWriter<'p> {
         self.batch.borrow().location(&self.path(name)).is_some_and(|it| it.exists())
     }
 
-    /// Returns `None` if the file does not exist, or cannot be read.
-    pub(super) fn content(&self, name: &str) -> Option<Vec<u8>> {
-        fs::read(self.batch.borrow().location(&self.path(name))?).ok()
+    /// Returns `None` if the file does not exist.
+    pub(super) fn content(&self, name: &str) -> Result<Option<Vec<u8>>, Failure> {
+        let path = self.path(name);
+        match self.batch.borrow().location(&path).map(fs::read).transpose() {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            read => read.map_err(unreadable(&path)),
+        }
     }
 
     pub(super) fn contains(&self, name: &str, bytes: impl AsRef<[u8]>) -> bool {
-        self.content(name).is_some_and(|found| found == bytes.as_ref())
+        self.content(name).is_ok_and(|found| found.as_deref() == Some(bytes.as_ref()))
     }
 
     /// Returns the folder, in which this file is as it was last written.
@@ -100,4 +104,18 @@ impl<'p> ExportWriter<'p> {
 
 fn unwritten(folder: ExportFolder<'_>, name: &str) -> impl FnOnce(io::Error) -> Failure {
     move |error| Failure::context(format!("cannot write {}", folder.path(name).display()))(error)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_that_cannot_be_read_does_not_count_as_missing() {
+        let dir = tempfile::tempdir().unwrap();
+        let writer = ExportWriter::open(ExportFolder(dir.path())).unwrap();
+        assert_eq!(writer.content("file").unwrap(), None);
+        std::os::unix::fs::symlink("file", writer.path("file")).unwrap();
+        assert!(writer.content("file").unwrap_err().to_string().contains("cannot read"));
+    }
 }
