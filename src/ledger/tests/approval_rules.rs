@@ -230,6 +230,7 @@ fn a_veto_ends_a_request_that_is_not_approved_yet() {
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::Against).unwrap();
     assert_eq!(world.status(no), Status::Cancelled);
+    assert_eq!(query::approval(&world.tables, no).unwrap().unwrap().ending(), Some(query::ApprovalEnding::Refused));
     let no = ask(&mut world, 1, &request).unwrap();
     world.cast(2, no, Choice::For).unwrap();
     world.cast(3, no, Choice::For).unwrap();

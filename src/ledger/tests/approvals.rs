@@ -28,8 +28,9 @@ pub fn ask(world: &mut World, document: &Value) -> Result<ProposalNo, Refusal> {
 #[test]
 fn a_request_closes_when_it_has_or_cannot_get_enough_approvals() {
     use Choice::{Abstain, Against, For};
-    let cases: [(&[(u32, Choice)], Status); 7] = [
+    let cases: [(&[(u32, Choice)], Status); 8] = [
         (&[(2, For)], Status::Voting),
+        (&[(2, Against)], Status::Voting),
         (&[(2, For), (3, For)], Status::Implementation),
         (&[(2, Against), (3, For), (4, For)], Status::Implementation),
         (&[(2, Against), (3, Against)], Status::Rejected),
@@ -232,6 +233,16 @@ fn a_contested_approval_is_cancelled() {
     assert_eq!(world.status(no), Status::Cancelled);
     world.certify(2);
     assert_eq!(world.status(no), Status::Cancelled);
+    assert_eq!(query::approval(&world.tables, no).unwrap().unwrap().ending(), Some(query::ApprovalEnding::Void));
+}
+
+#[test]
+fn a_request_that_is_cancelled_after_one_of_two_approvals_is_withdrawn() {
+    let mut world = World::with_agents(5);
+    let no = ask(&mut world, &document("2/3", &[2, 3, 4])).unwrap();
+    world.cast(2, no, Choice::For).unwrap();
+    world.run(agent(1), Command::Step { proposal: no, step: Step::Cancel }).unwrap();
+    assert_eq!(query::approval(&world.tables, no).unwrap().unwrap().ending(), Some(query::ApprovalEnding::Withdrawn));
 }
 
 #[test]
@@ -290,6 +301,7 @@ fn an_approval_can_be_cancelled_until_it_is_used() {
     assert!(take(&mut world, 1, no, Step::Execute).is_err());
     let view = query::approval(&world.tables, no).unwrap().unwrap();
     assert!(view.is_withdrawn());
+    assert_eq!(view.ending(), Some(query::ApprovalEnding::Withdrawn));
 }
 
 #[test]

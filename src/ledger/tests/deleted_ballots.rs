@@ -190,15 +190,8 @@ fn a_large_vote_goes_step_by_step_and_leaves_less_than_a_tenth() {
     check_erased_rows(&before, &world.tables);
     check_index(&world.tables);
 
-    let of_members = [
-        Table::Agents,
-        Table::AgentSummaries,
-        Table::Conduct,
-        Table::Audit,
-        Table::Tree,
-        Table::SpaceIndex,
-        Table::EventIndex,
-    ];
+    let of_members =
+        [Table::Agents, Table::AgentSummaries, Table::Conduct, Table::Audit, Table::Tree, Table::SpaceIndex];
     let size = |tables: &Tables| -> usize {
         let all = Table::ALL.into_iter().filter(|table| !of_members.contains(table));
         all.flat_map(|table| rows(tables, table, ScanOrder::Ascending))
