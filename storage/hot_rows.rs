@@ -2,9 +2,10 @@
 
 use std::collections::HashMap;
 use std::mem;
-use std::sync::{OnceLock, PoisonError, RwLock};
+use std::sync::OnceLock;
 
 use aegis_ledger::{ArchiveError, Change, Table};
+use aegis_locks::RwLock;
 
 /// Several threads read the rows of these tables again soon after they were written.
 const TABLES: [Table; 6] =
@@ -45,7 +46,7 @@ impl HotRows {
         let Some(rows) = self.newest_of(*table) else {
             return;
         };
-        let rows = &mut *rows.write().unwrap_or_else(PoisonError::into_inner);
+        let rows = &mut *rows.write();
         rows.older.remove(key);
         if value.as_ref().is_some_and(|value| value.len() > VALUE_BYTES_MAX) {
             rows.newer.remove(key);
@@ -60,7 +61,7 @@ impl HotRows {
 
     /// Returns a row as a reader sees it that has at least so many `writes`. Returns `None` if only the disk knows.
     pub(crate) fn get(&self, table: Table, key: &[u8], writes: u64) -> Option<Option<Vec<u8>>> {
-        let rows = self.newest_of(table)?.read().unwrap_or_else(PoisonError::into_inner);
+        let rows = self.newest_of(table)?.read();
         let row = rows.newer.get(key).or_else(|| rows.older.get(key))?;
         (row.write <= writes).then(|| row.value.clone())
     }

@@ -60,17 +60,17 @@ pub struct ApprovalDetails {
     /// few agents answer in time, if the request is withdrawn, or if its result is in doubt.
     #[schema(value_type = String, example = "pending")]
     pub status: Extensible<ApprovalStatus>,
-    /// Why the status is `refused`: `refused` (by the approvers), `expired` (too few answered in time), `withdrawn`, or
-    /// `void` (enough approved, but the approval is not valid). Null with every other status.
+    /// The reason why the approval was not given: `refused` (by the approvers), `expired` (too few answered in time),
+    /// `withdrawn`, or `void` (enough approved, but the approval is not valid). Null unless `status` is `refused`.
     #[schema(required = true, value_type = Option<String>)]
     pub ending: Option<Extensible<ApprovalEnding>>,
-    /// When the approval was requested.
+    /// The time of the request.
     #[schema(required = true, value_type = String, format = DateTime)]
     pub requested_at: Option<Time>,
-    /// When the approvers' time ended, or their answers decided the request. Null before that.
+    /// The time at which the request was decided, by the answers or by its deadline. Null before that.
     #[schema(required = true, value_type = Option<String>, format = DateTime)]
     pub decided_at: Option<Time>,
-    /// When the approval was used, or null.
+    /// The time at which the approval was used, or null.
     #[schema(required = true, value_type = Option<String>, format = DateTime)]
     pub used_at: Option<Time>,
     /// The title, as the requester wrote it.

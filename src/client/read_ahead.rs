@@ -1,9 +1,10 @@
 //! Sends requests before their answers are needed, so that a copy of many files does not wait for each round trip.
 
 use std::collections::VecDeque;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
 use aegis_answers::{Raw, Target};
+use aegis_locks::Mutex;
 use tokio_util::task::AbortOnDropHandle;
 
 use crate::error::ClientError;
@@ -38,7 +39,7 @@ impl ReadAhead {
     /// Names the next reads in their order. The caller may leave out some, and read others in between.
     pub fn expect(&self, targets: impl IntoIterator<Item = Target<Raw>>) {
         let reads = targets.into_iter().map(|target| ExpectedRead { path: target.as_str().to_owned(), task: None });
-        *self.expected.lock().unwrap_or_else(PoisonError::into_inner) = reads.collect();
+        *self.expected.lock() = reads.collect();
     }
 
     pub async fn fetch(&self, target: &Target<Raw>) -> Result<NodeAnswer, ClientError> {
@@ -57,7 +58,7 @@ impl ReadAhead {
 
     async fn early_answer(&self, target: &Target<Raw>) -> EarlyAnswer {
         let task = {
-            let mut expected = self.expected.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut expected = self.expected.lock();
             let skipped = expected.iter().position(|read| read.path == target.as_str())?;
             expected.drain(..skipped);
             for read in expected.iter_mut().take(AHEAD_MAX) {

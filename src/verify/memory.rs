@@ -1,10 +1,10 @@
 //! Remembers the results of checks that many bundles share.
 
 use std::collections::HashMap;
-use std::sync::{Mutex, PoisonError};
 
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, Fingerprint};
+use aegis_locks::Mutex;
 
 /// A memory that has this many values forgets them all.
 const REMEMBERED_MAX: usize = 100_000;
@@ -21,11 +21,10 @@ impl<T> Default for Remembered<T> {
 
 impl<T: Clone> Remembered<T> {
     pub(crate) fn or_checked<E>(&self, input: Fingerprint, check: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
-        let values = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(known) = values().get(&input) {
+        if let Some(known) = self.0.lock().get(&input) {
             return Ok(known.clone());
         }
-        let (checked, mut values) = (check()?, values());
+        let (checked, mut values) = (check()?, self.0.lock());
         if values.len() >= REMEMBERED_MAX {
             values.clear();
         }

@@ -74,7 +74,7 @@ pub(crate) struct Retries {
 struct FailedMessage {
     /// The number of failures in a row.
     failures: u32,
-    /// How many of them were the fault of the recipient.
+    /// The number of failures in which the mail server has refused the recipient.
     refusals: u32,
     next_at: Timestamp,
     setback: Option<Setback>,
@@ -114,7 +114,7 @@ impl Retries {
         pause
     }
 
-    /// How often the recipient of a message was refused.
+    /// Returns how often the mail server has refused the recipient of a message.
     pub(crate) fn refusals(&self, message: &AddressedMessage) -> u32 {
         self.messages.get(message).map_or(0, |failed| failed.refusals)
     }

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use aegis_crypto::Digest;
 use aegis_ledger::Genesis;
+use aegis_locks::Mutex;
 use aegis_offline::folder::FolderState;
 use aegis_offline::{StoredData, TablesScan};
 
@@ -49,9 +49,6 @@ pub(super) enum Demand {
     Stopped,
 }
 
-/// By the machine, the folder, and the index up to which it was read.
-type FetchedData = BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>;
-
 pub(super) struct Inventory {
     pub(super) scratch: ScratchFolder,
     /// No log can be applied without it.
@@ -62,7 +59,8 @@ pub(super) struct Inventory {
     states: BTreeMap<NodeSite, FolderState>,
     /// The machines that have refused, or have used up their `--timeout`.
     silent: BTreeMap<NodeSite, NoAnswer>,
-    fetched: Mutex<FetchedData>,
+    /// By their machine, their folder, and the index up to which they were read.
+    fetched: Mutex<BTreeMap<(NodeSite, PathBuf, u64), OpenedBackup>>,
 }
 
 impl Inventory {
@@ -156,21 +154,17 @@ impl Inventory {
         let FoundData { site, data } = found;
         let index = if extent == Extent::WithLog { data.last_index() } else { data.position.index };
         let key = (site.clone(), data.dir.clone(), index);
-        if let Some(opened) = self.fetched().get(&key) {
+        if let Some(opened) = self.fetched.lock().get(&key) {
             return Ok(opened.clone());
         }
         let opened = site.fetch(console, &self.scratch, data, index)?;
-        Ok(self.fetched().entry(key).or_insert(opened).clone())
-    }
-
-    fn fetched(&self) -> MutexGuard<'_, FetchedData> {
-        self.fetched.lock().unwrap_or_else(PoisonError::into_inner)
+        Ok(self.fetched.lock().entry(key).or_insert(opened).clone())
     }
 
     /// Returns true if all writes of a folder were fetched.
     pub(super) fn has_all_of(&self, FoundData { site, data }: &FoundData) -> bool {
         let key = (site.clone(), data.dir.clone(), data.last_index());
-        self.fetched().get(&key).is_some_and(|it| it.unapplied().is_none() && it.summary.lacks.is_empty())
+        self.fetched.lock().get(&key).is_some_and(|it| it.unapplied().is_none() && it.summary.lacks.is_empty())
     }
 
     /// Returns true if a leader of a later term has replaced writes that `found` has only in its log. They were never acknowledged.

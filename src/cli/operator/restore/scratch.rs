@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::AtomicU32;
 use std::sync::atomic::Ordering::Relaxed;
-use std::sync::{Mutex, PoisonError};
 use std::{env, io};
 
 use aegis_files::secret;
+use aegis_locks::Mutex;
 use tempfile::TempDir;
 
 use crate::terminal::failure::Failure;
@@ -36,7 +36,7 @@ impl ScratchFolder {
     }
 
     pub(super) fn new_folder(&self) -> Result<PathBuf, Failure> {
-        let mut made = self.made.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut made = self.made.lock();
         let (root, _) = match &mut *made {
             Some(made) => made,
             none => {

@@ -106,7 +106,20 @@ pub fn proposal_records(
 pub fn oldest_sealed_round(archive: &dyn Archive, genesis: &Genesis) -> Result<Option<SealedRound>, ArchiveError> {
     let filter =
         ProposalFilter { statuses: vec![Status::Voting], outcome: Some(Outcome::Sealed), ..Default::default() };
-    oldest_sealed_among(archive, genesis, proposal_records(archive, &filter, None, usize::MAX)?.items)
+    oldest_sealed_among(archive, genesis, all_proposal_records(archive, &filter)?)
+}
+
+pub(super) fn all_proposal_records(
+    archive: &dyn Archive,
+    filter: &ProposalFilter,
+) -> Result<Vec<ProposalRecord>, ArchiveError> {
+    let (mut records, mut next) = (Vec::new(), Some(None));
+    while let Some(before) = next {
+        let page = proposal_records(archive, filter, before, usize::MAX)?;
+        records.extend(page.items);
+        next = page.next.map(Some);
+    }
+    Ok(records)
 }
 
 /// Finds active proposals without the index, through the table of open proposals and the joint keys.

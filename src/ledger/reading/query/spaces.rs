@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use aegis_locks::Mutex;
 
 use super::core;
-use super::proposal_lists::{ProposalFilter, proposal_records};
+use super::proposal_lists::{ProposalFilter, all_proposal_records};
 use super::rows::{Page, Rows};
 use crate::memory::{EntrySpace, ProposalSpace, SpaceRecord};
 use crate::tables::{Archive, ArchiveError, Record, Table, key};
@@ -42,17 +42,12 @@ pub fn space(archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, 
 /// Returns the number of undecided proposals in each space that the archive shows.
 pub fn undecided(archive: &dyn Archive) -> Result<BTreeMap<SpaceId, u32>, ArchiveError> {
     let mut undecided = BTreeMap::new();
-    let active = ProposalFilter { statuses: vec![Status::Draft, Status::Review, Status::Voting], ..Default::default() };
-    let mut next = Some(None);
-    while let Some(before) = next {
-        let page = proposal_records(archive, &active, before, usize::MAX)?;
-        for record in page.items {
-            if let Some(ProposalSpace(space)) = ProposalSpace::read(archive, record.no)? {
-                let count = undecided.entry(space).or_insert(0_u32);
-                *count = count.saturating_add(1);
-            }
+    let statuses = Status::ALL.into_iter().filter(|status| status.is_active()).collect();
+    for record in all_proposal_records(archive, &ProposalFilter { statuses, ..Default::default() })? {
+        if let Some(ProposalSpace(space)) = ProposalSpace::read(archive, record.no)? {
+            let count = undecided.entry(space).or_insert(0_u32);
+            *count = count.saturating_add(1);
         }
-        next = page.next.map(Some);
     }
     Ok(undecided)
 }
