@@ -315,7 +315,7 @@ follow_the_plain_case() {
     cd "$(mktemp -d)"
     use_a_plain_cluster "$1" 2>&1 | tee shown
     grep -iE "(^|[^a-z0-9])($others)($|[^a-z0-9])" shown \
-        "$project"/docs/{operations,http,monitoring}.md "$project"/docs/operations/{setup,limits,health,https,encryption}.md \
+        "$project"/docs/{scripts,http,monitoring}.md "$project"/docs/operations/{setup,limits,health,https,encryption}.md \
         "$project"/docs/operations/{backups,restores,audit-log,nodes,committee,node-certificates,upgrade,problems}.md \
         "$project"/docs/operations/{logs,services}.md "$project"/docs/reference/metrics.md \
         "$project"/config/{aegis.example.toml,prometheus/{prometheus,alerts}.yml,systemd/aegis{,-backup}.service} >&2 ||
