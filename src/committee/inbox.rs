@@ -244,6 +244,11 @@ impl Inbox {
         self.wake_if(queue.push(message, second, MESSAGES_PER_NODE_MAX))
     }
 
+    /// Returns true if a node has sent protocol messages, which only nodes with a seat do.
+    pub(crate) fn has_heard_from(&self, node: NodeId) -> bool {
+        self.state.lock().queues.contains_key(&node)
+    }
+
     /// Adds a node's notice. Returns false if the node has exceeded its limits.
     pub(crate) fn push_notice(&self, from: NodeId, notice: Bytes) -> bool {
         let second = self.created_at.elapsed().as_secs();

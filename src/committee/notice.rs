@@ -1,8 +1,8 @@
 //! Messages to validators that are not part of the PBFT protocol: ballots that nodes have received, objections,
-//! complaints, signed checkpoints of the audit log, and missing contributions to secret votes.
+//! complaints, signed checkpoints of the audit log, signatures of verdicts, and missing contributions to secret votes.
 
 use aegis_crypto::Digest;
-use aegis_ledger::Command;
+use aegis_ledger::{Command, HeadSignature};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
@@ -33,6 +33,8 @@ pub(crate) enum CommitteeNotice<'a> {
     Fetched(Vec<&'a [u8]>),
     /// A checkpoint with a seat's quantum-safe cosignature. Known from level 6 on.
     PostQuantumHead(&'a str),
+    /// A seat's signatures of heads of verdicts, for the seat on the leader's node. Known from level 10 on.
+    VerdictSignatures(Vec<HeadSignature>),
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,6 +1,6 @@
 //! Submits certificates, missing ballots and messages for secret votes to the replicated ledger.
 
-use aegis_ledger::{Ballot, Command, LedgerTime, OmittedBallot, Ordinal};
+use aegis_ledger::{Ballot, Command, HeadSignature, LedgerTime, OmittedBallot, Ordinal};
 use futures::future::BoxFuture;
 use thiserror::Error;
 
@@ -33,8 +33,14 @@ pub trait Recorder: Send + Sync {
         omitted: Vec<OmittedBallot>,
     ) -> BoxFuture<'static, Result<(), RecordError>>;
 
+    /// Records up to [`BATCH_MAX`](aegis_ledger::BATCH_MAX) signatures of heads of verdicts.
+    fn sign_verdicts(&self, signatures: Vec<HeadSignature>) -> BoxFuture<'static, Result<(), RecordError>>;
+
     /// What this node knows about its leader.
     fn leader(&self) -> LeaderReport;
+
+    /// Returns true if this node takes itself for the leader.
+    fn leads(&self) -> bool;
 
     /// The time on this node's clock.
     fn now(&self) -> LedgerTime;

@@ -36,6 +36,7 @@ use crate::status::ValidatorStatus;
 use crate::sums::SealedSums;
 use crate::validator::{NodeContext, ValidatorLoop};
 use crate::verdicts::VerdictSigner;
+use crate::verdicts::collector::SignatureCollector;
 
 /// The configuration of a seat.
 pub struct SeatConfig {
@@ -135,6 +136,7 @@ impl CommitteeSeat {
         let recorder = Arc::clone(&config.recorder);
         let contributions = Arc::new(HeldContributions::default());
         let held = Arc::clone(&contributions);
+        let collector = SignatureCollector::default();
         let verdict_signer = Arc::new(VerdictSigner {
             ledger: ledger.clone(),
             key: config.key.clone(),
@@ -142,13 +144,14 @@ impl CommitteeSeat {
             signatures: config.signatures.clone(),
             recorder: Arc::clone(&recorder),
             inbox: Arc::clone(&inbox),
+            collector: collector.clone(),
         });
         let secret_voting = SecretVoting::new(ledger, secrets, recorder, Arc::clone(&inbox), held);
         let outbox = |method| {
             let observer = Arc::clone(&observer);
             Outbox::new(method, config.network.clone(), runtime.clone(), observer)
         };
-        let notices = outbox(NOTICES);
+        let (of_secret_votes, of_verdicts) = (outbox(NOTICES), outbox(NOTICES));
         let context = NodeContext {
             genesis: config.genesis,
             key: config.key.clone(),
@@ -164,6 +167,7 @@ impl CommitteeSeat {
             observer: config.observer,
             inbox: Arc::clone(&inbox),
             contributions,
+            collector,
             sums,
             fetcher: config.fetcher,
             outbox: outbox(MESSAGES),
@@ -180,7 +184,7 @@ impl CommitteeSeat {
             })
             .map_err(ValidatorStartError::Thread)?;
         runtime.spawn(async move {
-            let work = Box::pin(try_join(secret_voting.run(notices), verdict_signer.run()));
+            let work = Box::pin(try_join(secret_voting.run(of_secret_votes), verdict_signer.run(of_verdicts)));
             let end = match future::select(work, stopped).await {
                 Either::Left((Err(error), _)) => Err(error),
                 Either::Right(_) => Ok(()),

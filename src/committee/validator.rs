@@ -53,6 +53,7 @@ use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
 use crate::sums::SealedSums;
 use crate::validator::post_quantum::PostQuantumSeat;
+use crate::verdicts::collector::SignatureCollector;
 
 /// One seat submits a certificate at once. The others follow in turn at this interval, if the ledger still lacks it.
 const RECORD_PAUSE: Duration = Duration::from_millis(150);
@@ -116,6 +117,7 @@ pub(crate) struct NodeContext {
     pub(crate) observer: Arc<dyn ValidatorObserver>,
     pub(crate) inbox: Arc<Inbox>,
     pub(crate) contributions: Arc<HeldContributions>,
+    pub(crate) collector: SignatureCollector,
     pub(crate) sums: Arc<SealedSums>,
     pub(crate) fetcher: Fetcher,
     pub(crate) outbox: Outbox,

@@ -2,6 +2,11 @@
 //!
 //! The seat signs only what its own node has applied, only after its own clock has reached the time of the verdicts, and only
 //! a head that extends the last one that it has signed.
+//!
+//! The seat on the leader's node collects a quorum of signatures, so that a head takes one log entry. No seat depends on
+//! that: each submits its own signature if the ledger still lacks it after a while.
+
+pub(crate) mod collector;
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -9,19 +14,25 @@ use std::time::Duration;
 
 use aegis_crypto::{SecretKey, Signatures};
 use aegis_ledger::query::{self, HeadTask};
-use aegis_ledger::{BATCH_MAX, Command, HeadSignature, LedgerTime, SeatSignature, SpaceId, VerdictHead};
+use aegis_ledger::{BATCH_MAX, HeadSignature, LedgerTime, SeatSignature, SpaceId, VerdictHead};
+use aegis_peers::NodeId;
 use tokio::task::spawn_blocking;
-use tokio::time::{Instant, sleep_until, timeout};
+use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
+use self::collector::SignatureCollector;
 use crate::disk::SafetyDisk;
 use crate::error::ValidatorError;
 use crate::inbox::Inbox;
+use crate::notice::CommitteeNotice;
+use crate::outbox::Outbox;
 use crate::record::Recorder;
 use crate::secret::SeatLedger;
 
 /// The least time between two submissions. Under load, the verdicts of this time share their signatures.
-const PACE: Duration = Duration::from_millis(30);
-/// While a head is unsigned, the seat looks at it this often: its clock moves on, and its submission can get lost.
+const PACE: Duration = Duration::from_millis(15);
+/// If the ledger still lacks a seat's signature after this time, the seat submits it.
+const COLLECT_WITHIN: Duration = Duration::from_millis(400);
+/// While a head is unsigned, the seat looks at it this often, since its clock moves on.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
 pub(crate) struct VerdictSigner {
@@ -31,20 +42,25 @@ pub(crate) struct VerdictSigner {
     pub(crate) signatures: Signatures,
     pub(crate) recorder: Arc<dyn Recorder>,
     pub(crate) inbox: Arc<Inbox>,
+    pub(crate) collector: SignatureCollector,
 }
 
 /// The result of one look at the tables.
 #[derive(Default)]
 struct SigningRound {
+    /// The seat's signatures that the ledger lacks.
     signatures: Vec<HeadSignature>,
+    /// How many of them the seat has not made before.
+    new: usize,
+    quorum: usize,
     /// Whether the seat may be needed without a further change of the heads.
     is_waiting: bool,
     has_refused: bool,
 }
 
 impl VerdictSigner {
-    pub(crate) async fn run(self: Arc<Self>) -> Result<Infallible, ValidatorError> {
-        let mut has_refused = false;
+    pub(crate) async fn run(self: Arc<Self>, mut notices: Outbox) -> Result<Infallible, ValidatorError> {
+        let (mut has_refused, mut due) = (false, Instant::now());
         loop {
             let (signer, now, began) = (Arc::clone(&self), self.recorder.now(), Instant::now());
             let round = spawn_blocking(move || signer.sign(now)).await??;
@@ -54,16 +70,46 @@ impl VerdictSigner {
                 );
             }
             has_refused = round.has_refused;
-            if !round.signatures.is_empty() {
-                if let Err(error) = self.recorder.contribute(Command::SignVerdicts(round.signatures)).await {
-                    tracing::debug!(%error, "the seat's signatures of verdicts are not recorded yet");
-                }
+            let (is_missing, has_old) = (!round.signatures.is_empty(), round.new < round.signatures.len());
+            let is_overdue = has_old && due <= began;
+            if is_overdue || !has_old {
+                due = began + COLLECT_WITHIN;
+            }
+            if is_overdue {
+                self.submit(&round.signatures).await;
+            } else if round.new > 0 {
+                self.hand_in(round.signatures, round.quorum, &mut notices).await;
                 sleep_until(began + PACE).await;
             }
-            if round.is_waiting {
-                drop(timeout(RETRY_AFTER, self.inbox.new_heads()).await);
+            let change = self.inbox.new_heads();
+            if is_missing {
+                drop(timeout_at(due, change).await);
+            } else if round.is_waiting {
+                drop(timeout(RETRY_AFTER, change).await);
             } else {
-                self.inbox.new_heads().await;
+                change.await;
+            }
+        }
+    }
+
+    async fn hand_in(&self, own: Vec<HeadSignature>, quorum: usize, notices: &mut Outbox) {
+        let leader = self.recorder.leader().leader.and_then(|leader| NodeId::new(leader.node));
+        match leader {
+            Some(leader) if self.inbox.has_heard_from(leader) => {
+                notices.send(Some(leader), &CommitteeNotice::VerdictSignatures(own).encode());
+            }
+            _ if self.recorder.leads() => {
+                drop(timeout(COLLECT_WITHIN, self.collector.await_quorum(&own, quorum)).await);
+                self.submit(&self.collector.complete(own)).await;
+            }
+            _ => self.submit(&own).await,
+        }
+    }
+
+    async fn submit(&self, signatures: &[HeadSignature]) {
+        for batch in signatures.chunks(BATCH_MAX) {
+            if let Err(error) = self.recorder.sign_verdicts(batch.to_vec()).await {
+                return tracing::debug!(%error, "signatures of verdicts are not recorded yet");
             }
         }
     }
@@ -73,7 +119,7 @@ impl VerdictSigner {
         let tasks = query::head_tasks(&view, &self.ledger.genesis, &self.key.public())?;
         let mut round = SigningRound { is_waiting: !tasks.is_empty(), ..SigningRound::default() };
         let (latest, mut accepted) = (now.plus_ms(self.ledger.clock_tolerance_ms), Vec::new());
-        for HeadTask { head, seat, not_before } in tasks {
+        for HeadTask { head, seat, not_before, quorum } in tasks {
             let may_sign = gate.epoch_min().is_some_and(|min| head.epoch >= min) && not_before <= latest;
             let Some(seat) = seat.filter(|_| may_sign && accepted.len() < BATCH_MAX) else {
                 continue;
@@ -82,13 +128,16 @@ impl VerdictSigner {
                 // After a restart, the tables can be behind for a moment.
                 Some((size, _)) if size > head.size => {}
                 Some((size, root)) if !head.extends(&view, size, &root)? => round.has_refused = true,
-                _ => accepted.push((seat, head)),
+                before => accepted.push((seat, before.is_none_or(|(size, _)| size < head.size), head)),
             }
+            round.quorum = quorum;
         }
-        if !accepted.is_empty() {
-            self.disk.save_heads(accepted.iter().map(|(_, head)| head))?;
+        let new = Vec::from_iter(accepted.iter().filter_map(|(_, is_new, head)| is_new.then_some(head)));
+        round.new = new.len();
+        if !new.is_empty() {
+            self.disk.save_heads(new.into_iter())?;
         }
-        for (seat, head) in accepted {
+        for (seat, _, head) in accepted {
             let signature = SeatSignature::new(&self.signatures.sign(&self.key, &head.signed_bytes()));
             let VerdictHead { incarnation, root, size, space, .. } = head;
             tracing::trace!(incarnation, space = space.as_ref().map(SpaceId::as_str), size, %root, "signing a head of verdicts");

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use aegis_committee::{CommitReport, Leader, LeaderReport, RecordError, Recorder};
-use aegis_ledger::{Answer, Ballot, Command, Entry, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal, query};
+use aegis_ledger::{
+    Answer, Ballot, Command, Entry, HeadSignature, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal, query,
+};
 use aegis_raft::{Clock, RaftMemberRole, RaftNode, RaftSubmitError};
 use aegis_storage::Store;
 use futures::FutureExt as _;
@@ -74,6 +76,10 @@ impl Recorder for LeaderRecorder {
         self.submit(Principal::System, command)
     }
 
+    fn sign_verdicts(&self, signatures: Vec<HeadSignature>) -> BoxFuture<'static, Result<(), RecordError>> {
+        self.submit(Principal::System, Command::SignVerdicts(signatures))
+    }
+
     fn leader(&self) -> LeaderReport {
         let Self { raft, store, due, clock, admission, comparisons } = self;
         let status = raft.status();
@@ -106,6 +112,11 @@ impl Recorder for LeaderRecorder {
             stamps_refused: admission.timestamps_refused(),
             voters: voters.filter(|member| member.role == RaftMemberRole::Voter).count(),
         }
+    }
+
+    fn leads(&self) -> bool {
+        let status = self.raft.status();
+        status.leader == Some(status.id)
     }
 
     fn now(&self) -> LedgerTime {

@@ -65,6 +65,7 @@ impl ValidatorLoop {
                     observer.dropped(Dropped::Flood, 1);
                 }
             }
+            Some(CommitteeNotice::VerdictSignatures(signatures)) => self.context.collector.add(from, signatures),
             Some(CommitteeNotice::PostQuantumHead(note)) => match Note::parse(note.as_bytes()) {
                 Ok(note) => self.receive_cosigned_head(note)?,
                 Err(_) => observer.dropped(Dropped::Malformed, 1),

@@ -16,8 +16,8 @@ use crate::memory::Ledger;
 use crate::refusals::Receipt;
 use crate::tables::verdict::space_name;
 use crate::tables::{
-    Archive, ArchiveError, CommandResult, CoreRecord, Genesis, Record, ScanOrder, Transaction, epochs, key,
-    last_number, provable, record,
+    Archive, ArchiveError, CommandResult, CommitteeRecord, CoreRecord, Genesis, Record, ScanOrder, Transaction, epochs,
+    key, last_number, provable, record,
 };
 use crate::types::{LedgerTime, SeatSignature, SpaceId};
 
@@ -161,6 +161,8 @@ pub struct HeadTask {
     pub seat: Option<SeatNo>,
     /// The seat waits until its own clock has reached this time.
     pub not_before: LedgerTime,
+    /// The number of signatures that the head needs.
+    pub quorum: usize,
 }
 
 pub fn head_tasks(archive: &dyn Archive, genesis: &Genesis, key: &PublicKey) -> Result<Vec<HeadTask>, ArchiveError> {
@@ -175,8 +177,13 @@ pub fn head_tasks(archive: &dyn Archive, genesis: &Genesis, key: &PublicKey) -> 
         head: unsigned.renew(genesis.cluster_id(), committee.epoch, core.incarnation),
         seat: own.filter(|own| !core.awaits_incarnation && !unsigned.signed.signatures.contains_key(own)),
         not_before: unsigned.not_before,
+        quorum: quorum_of(&committee),
     };
     Ok(heads.into_iter().map(task).collect())
+}
+
+fn quorum_of(committee: &CommitteeRecord) -> usize {
+    SeatCount::new(committee.seats.len()).map_or(usize::MAX, |seats| seats.quorum().into())
 }
 
 impl Ledger {
@@ -200,8 +207,7 @@ impl Ledger {
             return Ok(());
         }
         unsigned.signed.signatures.entry(seat).or_insert(signature);
-        let quorum = SeatCount::new(committee.seats.len()).map(|seats| usize::from(seats.quorum()));
-        if Some(unsigned.signed.signatures.len()) != quorum {
+        if unsigned.signed.signatures.len() != quorum_of(committee) {
             tx.put(space, &unsigned);
             return Ok(());
         }

@@ -6,6 +6,7 @@ use aegis_simulation::cluster::Cluster;
 use aegis_simulation::invariants::Invariants;
 
 use crate::support::{begun, minutes, seconds};
+use crate::verdicts::entries_after_a_rejection;
 
 /// Lets the agents approve a new key, which no node gets. Returns the command's warnings.
 fn approve_new_key(cluster: &mut Cluster, seat: u64) -> String {
@@ -59,6 +60,14 @@ fn a_seat_whose_node_has_the_old_key_is_silent() {
     swap_key(cluster, 2);
     assert_survives(cluster, true);
     assert_eq!(cluster.alarm(2, "seat_key_replaced"), None);
+}
+
+#[test]
+fn the_other_seats_submit_their_signatures_of_a_verdict_if_the_seat_of_the_leader_is_silent() {
+    let cluster = &mut begun(Cluster::with_committee());
+    approve_new_key(cluster, 1);
+    assert_eq!(cluster.leader(), 1);
+    assert!(entries_after_a_rejection(cluster, 1) >= 3);
 }
 
 #[test]

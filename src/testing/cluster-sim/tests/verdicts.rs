@@ -98,3 +98,25 @@ fn a_seat_signs_no_verdict_of_a_second_history() {
     cluster.logged(1, "this seat signs no verdicts");
     assert_eq!(verdict(&mut cluster, 1, &proposal), None);
 }
+
+/// Lets all agents reject a proposal. Returns the number of entries with signatures that the log has after its verdict.
+pub(crate) fn entries_after_a_rejection(cluster: &mut Cluster, node: u64) -> usize {
+    let terms = cluster.propose(node, "Roof");
+    for voter in 1..=AGENTS {
+        cluster.vote(node, &terms, voter, "against").is(201);
+    }
+    cluster.get(node, &format!("/proposals/{}/verdict?wait=2s", terms.proposal)).is(200);
+    cluster.run_for(seconds(2));
+    let audit = cluster.get(node, "/audit?limit=1000").is(200);
+    audit["entries"].as_array().unwrap().iter().filter(|it| it["kind"] == "sign_verdicts").count()
+}
+
+#[test]
+fn a_verdict_takes_one_log_entry_whichever_node_leads() {
+    let mut cluster = begun(Cluster::with_committee());
+    assert_eq!(entries_after_a_rejection(&mut cluster, 1), 1);
+    cluster.lead(2);
+    assert_eq!(entries_after_a_rejection(&mut cluster, 1), 2);
+    cluster.kill(3);
+    assert_eq!(entries_after_a_rejection(&mut cluster, 1), 3);
+}
