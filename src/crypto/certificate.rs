@@ -103,7 +103,8 @@ const ENVELOPE_LIMITS: Limits = Limits { depth: 3, bytes: ENVELOPE_BYTES_MAX };
 
 /// Returns the payload of a certificate. `statement` must pass [`check_statement`].
 pub fn payload(epoch: u64, view: u64, sequence: u64, statement: &str) -> String {
-    format!(r#"{{"epoch":"{epoch}","sequence":"{sequence}","statement":{statement},"view":"{view}"}}"#)
+    let head = format!(r#"{{"epoch":"{epoch}","sequence":"{sequence}","statement":"#);
+    [&head, statement, &format!(r#","view":"{view}"}}"#)].concat()
 }
 
 /// Returns the bytes that the signature of a PBFT commit covers: the DSSE encoding of the [`payload`] and its type.

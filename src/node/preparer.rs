@@ -17,7 +17,7 @@ pub(super) const PLAIN_BALLOT_BYTES_MAX: usize = 1 << 10;
 const SIGNATURE_WORK: usize = 10;
 const PROOF_WORK: usize = 160;
 /// Less work is not worth waking a thread, and smaller batches need more time for each signature.
-const PIECE_WORK_MIN: usize = 16 * SIGNATURE_WORK;
+const PIECE_WORK_MIN: usize = 32 * SIGNATURE_WORK;
 
 pub(super) struct PreparedEntry {
     pub(super) entry: Entry,
@@ -72,8 +72,13 @@ impl Preparer {
         let pieces = pieces.min(pool.current_num_threads());
         let mut read = vec![Vec::new(); pieces];
         pool.in_place_scope(|scope| {
-            for (piece, read) in ballots.chunks(ballots.len().div_ceil(pieces)).zip(&mut read) {
+            let mut work = ballots.chunks(ballots.len().div_ceil(pieces)).zip(&mut read);
+            let own = work.next();
+            for (piece, read) in work {
                 scope.spawn(move |_| *read = ledger.prepare_ballots(piece));
+            }
+            if let Some((piece, read)) = own {
+                *read = ledger.prepare_ballots(piece);
             }
         });
         read.into_iter().flatten().collect()

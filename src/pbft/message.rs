@@ -25,6 +25,9 @@ use crate::signature::Signature;
 /// signatures each.
 pub const MESSAGE_BYTES_MAX: usize = 16 * 1024 * 1024;
 
+/// A message with a usual statement fits into so many bytes.
+const USUAL_BYTES: usize = 2 << 10;
+
 /// A validator's request to change the view, with proofs of all values that it has prepared (section 4.4).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ViewChange {
@@ -113,7 +116,8 @@ pub enum MessageDecodeError {
 
 /// Encodes an item in the latest version of the format.
 pub(crate) fn encode<T: Serialize>(item: &T) -> Vec<u8> {
-    postcard::to_vec(&VersionedMessage::V1(item)).expect("messages have only encodable fields")
+    postcard::serialize_with_flavor(&VersionedMessage::V1(item), Vec::with_capacity(USUAL_BYTES))
+        .expect("messages have only encodable fields")
 }
 
 /// Decodes an item in any version of the format. Trailing bytes are an error.

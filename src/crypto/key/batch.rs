@@ -4,6 +4,7 @@
 //! plain batch would also accept some R outside of the group of prime order. A [`SignatureHint`] is a point Q with
 //! 8 * Q = R, which proves that R is in this group (docs/adr/0037-ballots-are-read-once.md).
 
+use std::collections::BTreeMap;
 use std::iter;
 use std::sync::LazyLock;
 
@@ -102,9 +103,12 @@ pub fn verify_batch(batch: &[HintedSignature<'_>]) -> bool {
     }
     let weighted = || equations.iter().zip(&factors);
     let of_base: Scalar = weighted().map(|(it, factor)| it.s * factor).sum();
-    let of_keys = weighted().map(|(it, factor)| it.k * factor);
-    let scalars = iter::once(-of_base).chain(of_keys).chain(factors.iter().copied());
-    let points =
-        iter::once(&ED25519_BASEPOINT_POINT).chain(equations.iter().map(|equation| &equation.a)).chain(&hinted);
+    // The signatures of one key share a term, which is the most costly part of a signature.
+    let mut of_keys = BTreeMap::new();
+    for (signed, (it, factor)) in batch.iter().zip(weighted()) {
+        of_keys.entry(&signed.key.0).or_insert((Scalar::ZERO, &it.a)).0 += it.k * factor;
+    }
+    let scalars = iter::once(-of_base).chain(of_keys.values().map(|(k, _)| *k)).chain(factors.iter().copied());
+    let points = iter::once(&ED25519_BASEPOINT_POINT).chain(of_keys.values().map(|(_, a)| *a)).chain(&hinted);
     EdwardsPoint::vartime_multiscalar_mul(scalars, points).is_identity()
 }

@@ -20,6 +20,7 @@ use crate::refusals::Refusal;
 use crate::tables::{OmittedBallot, Report, TokenGrant};
 use crate::types::{
     AgentId, CodecError, JointKeyMessage, Level, LogIndex, Ordinal, Principal, ProposalNo, SigningMessage, TokenNo,
+    codec,
 };
 use crate::verdicts::heads::HeadSignature;
 
@@ -39,9 +40,15 @@ enum VersionedEntry {
     Hinted(Entry, Vec<BallotHint>),
 }
 
+/// The usual size of a ballot's hint and lengths.
+const BYTES_BESIDE_STATEMENT: usize = 72;
+
 impl VersionedEntry {
     fn encode(&self) -> Vec<u8> {
-        postcard::to_vec(self).expect("an entry has only encodable fields")
+        let (Self::V1(entry) | Self::Hinted(entry, _)) = self;
+        let bytes_of = |ballot: &Ballot| ballot.jws.len() + BYTES_BESIDE_STATEMENT;
+        let ballots = if let Command::Cast(ballots) = &entry.command { ballots.iter().map(bytes_of).sum() } else { 0 };
+        codec::encode(self, codec::USUAL_BYTES + ballots)
     }
 }
 
@@ -70,7 +77,7 @@ impl Entry {
     /// Decodes an entry and its hints.
     /// Fails like [`Entry::decode`].
     pub fn decode_with_hints(bytes: &[u8]) -> Result<(Self, Vec<BallotHint>), CodecError> {
-        Ok(match crate::types::codec::decode(bytes, "entry")? {
+        Ok(match codec::decode(bytes, "entry")? {
             VersionedEntry::V1(entry) => (entry, Vec::new()),
             VersionedEntry::Hinted(entry, hints) => (entry, hints),
         })
@@ -207,7 +214,7 @@ pub enum Command {
         /// The caller's token, if it has only a role. The audit log then names it instead of the principal.
         token: Option<TokenNo>,
     },
-    /// A seat's signatures of up to [`BATCH_MAX`] heads of verdicts.
+    /// Up to [`BATCH_MAX`] signatures of heads of verdicts, by any seats.
     SignVerdicts(Vec<HeadSignature>),
 }
 

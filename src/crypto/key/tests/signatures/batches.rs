@@ -50,6 +50,15 @@ fn errors_that_cancel_each_other_fail_a_batch() {
 }
 
 #[test]
+fn signatures_of_one_key_pass_a_batch_only_if_each_is_valid() {
+    let signed = |error| signed_with(1, EIGHT_TORSION[0], error);
+    let with = |errors: [Scalar; 2]| [valid_batch(3), errors.map(signed).to_vec()].concat();
+    assert!(batch_passes(&with([Scalar::ZERO, Scalar::ZERO])));
+    assert!(!batch_passes(&with([Scalar::ZERO, Scalar::ONE])));
+    assert!(!batch_passes(&with([Scalar::ONE, -Scalar::ONE])));
+}
+
+#[test]
 fn a_wrong_hint_fails_a_batch() {
     let valid = valid_batch(3);
     assert!(batch_passes(&[]));
