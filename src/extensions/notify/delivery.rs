@@ -31,7 +31,7 @@ const ASIDE_PAUSES: (Duration, Duration) = (Duration::from_secs(300), Duration::
 /// The most events that are set aside for a webhook. Beyond that, a refused event holds up the others.
 const ASIDE_MAX: usize = 1_000;
 /// The position is saved this long after an event was sent. After a crash, the events since then are sent again.
-const SAVE_AFTER: Duration = Duration::from_millis(100);
+pub(crate) const SAVE_AFTER: Duration = Duration::from_millis(100);
 /// The position is saved this long after an event that the webhook does not want.
 const SAVE_UNWANTED_AFTER: Duration = Duration::from_secs(10);
 

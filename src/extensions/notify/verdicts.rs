@@ -9,8 +9,9 @@ use aegis_answers::results::{VERDICT, VERDICTS};
 use aegis_client::{Client, ClientError, home, pause_for, until_answered};
 use aegis_ledger::{DEFAULT_SPACE, Name, SpaceId, Verdict, VerdictFile, VerdictPage, VerdictSpan};
 use aegis_probes::Setback;
+use tokio::time::Instant;
 
-use crate::delivery::{DeliveryJob, DeliveryOutcome, DeliveryVerdict, PAUSES, WebhookReceiver};
+use crate::delivery::{DeliveryJob, DeliveryOutcome, DeliveryVerdict, PAUSES, SAVE_AFTER, WebhookReceiver};
 use crate::error::NotifyError;
 use crate::message::WebhookMessage;
 
@@ -97,7 +98,27 @@ impl<'a, R: WebhookReceiver> VerdictDelivery<'a, R> {
         if page.verdicts.is_empty() {
             tokio::time::sleep(EMPTY_PAGE_PAUSE).await;
         }
+        let delivery = self.send_verdicts(client, space, page, &mut sent).await;
+        if sent != kept {
+            job.records.keep_sent_verdicts(space, &sent)?;
+        }
+        delivery
+    }
+
+    /// Adds the accepted verdicts to `sent`. The caller saves the last of them.
+    async fn send_verdicts(
+        &mut self,
+        client: &Client,
+        space: &str,
+        page: VerdictPage,
+        sent: &mut Vec<VerdictSpan>,
+    ) -> Result<PageDelivery, NotifyError> {
+        let (job, mut saved_at) = (self.job, Instant::now());
         for listed in page.verdicts {
+            if saved_at.elapsed() >= SAVE_AFTER {
+                job.records.keep_sent_verdicts(space, sent)?;
+                saved_at = Instant::now();
+            }
             let Ok(verdict) = Verdict::parse(&listed.verdict) else {
                 return Ok(PageDelivery::Failed("this version cannot read the next one".to_owned(), None));
             };
@@ -115,8 +136,7 @@ impl<'a, R: WebhookReceiver> VerdictDelivery<'a, R> {
                     return Ok(PageDelivery::Failed(format!("{} was not accepted: {reason}", message.id), asked));
                 }
             }
-            VerdictSpan::extend(&mut sent, verdict.incarnation, verdict.number);
-            job.records.keep_sent_verdicts(space, &sent)?;
+            VerdictSpan::extend(sent, verdict.incarnation, verdict.number);
         }
         Ok(PageDelivery::Done(DeliveryOutcome::Next))
     }

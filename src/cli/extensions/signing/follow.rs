@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use aegis_answers::proposals::Proposal;
-use aegis_client::Client;
+use aegis_answers::results::VERDICT;
+use aegis_client::{Client, pause_for};
 use aegis_explain::approval::{standing, with_reasons};
 use aegis_explain::time::local;
 use aegis_ledger::{ProposalNo, ProposalType, Status, Step};
@@ -16,7 +17,10 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::approvals::failure_of;
 
-const PAUSE: Duration = Duration::from_secs(1);
+/// How long a node may hold a request. After it, the command looks at the proposal again.
+const WAIT: Duration = Duration::from_secs(1);
+/// The first pause after a node has answered at once, as it does during the delay of a policy.
+const PAUSE_MIN: Duration = Duration::from_millis(25);
 
 enum Progress {
     Executed,
@@ -38,7 +42,7 @@ impl Follower<'_> {
     /// Waits for the decision, and takes the step `execute`, with which the seats begin to sign.
     pub(super) async fn execute(&self, context: &mut Context<'_>) -> Result<(), Failure> {
         let (id, timeout) = (self.id, Duration::from_secs(context.global.timeout));
-        let (mut shown, mut uncertified_since) = (String::new(), None);
+        let (mut shown, mut uncertified_since, mut quick_answers) = (String::new(), None, 0);
         loop {
             let mut is_approval = false;
             let progress = match self.client.proposal(id).await {
@@ -70,16 +74,20 @@ impl Follower<'_> {
                 }
                 Err(failure) => return Err(failure),
             }
-            self.pause(is_approval).await;
+            let asked = Instant::now();
+            self.await_change(is_approval).await;
+            quick_answers = if asked.elapsed() < WAIT { quick_answers + 1 } else { 1 };
+            tokio::time::sleep_until(asked + pause_for(quick_answers, PAUSE_MIN, WAIT, None)).await;
         }
     }
 
-    /// Waits for a second, or until a pending approval is given.
-    async fn pause(&self, is_approval: bool) {
-        let asked = Instant::now();
-        // If this request fails, the next one reports it.
-        let has_answer = is_approval && self.client.approval_on_change(self.id, PAUSE).await.is_ok();
-        tokio::time::sleep_until(asked + if has_answer { PAUSE / 20 } else { PAUSE }).await;
+    /// Waits for the next answer to an approval, or for the verdict of a vote. If this fails, the next request reports it.
+    async fn await_change(&self, is_approval: bool) {
+        if is_approval {
+            drop(self.client.approval_on_change(self.id, WAIT).await);
+        } else {
+            drop(self.client.fetch(&VERDICT.of(self.id).with("wait", WAIT.as_secs())).await);
+        }
     }
 
     async fn advance(&self, context: &mut Context<'_>, proposal: &Proposal) -> Result<Progress, Failure> {
