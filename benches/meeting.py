@@ -33,6 +33,7 @@ from aegis_ledger.signing import Key, sha256  # noqa: E402
 
 PORT = 25903
 RUN_S_MAX = 300
+NEWS_PAUSE_S = 0.5
 BATCH_MAX = 256
 
 
@@ -123,17 +124,18 @@ class Phone:
 
     def follow(self, words: str) -> float:
         """Opens the meeting's page and acts like its script, until it has some words. Returns that time."""
-        page = part = self.get(self.address)
-        end = time.time() + RUN_S_MAX
-        while words not in page:
+        page, news, seen = self.get(self.address), "", ""
+        refreshed, end = time.time(), time.time() + RUN_S_MAX
+        while words not in page + news:
             if time.time() > end:
                 raise TimeoutError(f"the page never said {words!r}")
-            time.sleep(int(attribute(part, "pause")) / 1_000)
-            # The chair's page has no feed.
-            feed = attribute(part, "live")
-            part = self.get(feed + attribute(part, "version") if feed else self.address)
-            if attribute(part, "stage") != attribute(page, "stage"):
-                page = part = self.get(self.address)
+            time.sleep(NEWS_PAUSE_S if seen else 0)
+            news = self.get(f"{attribute(page, 'news')}?seen={seen}")
+            seen = attribute(news, "version")
+            is_behind = int(attribute(news, "index")) > int(attribute(page, "index"))
+            is_due = is_behind and time.time() - refreshed > int(attribute(news, "pause")) / 1_000
+            if is_due or attribute(news, "stage") != attribute(page, "stage"):
+                page, refreshed = self.get(f"{self.address}?bare"), time.time()
         return time.time()
 
     def take_part(self, within_s: float) -> tuple[float, float, float, float]:
@@ -149,7 +151,7 @@ class Phone:
 
 
 def attribute(page: str, name: str) -> str:
-    return html.unescape(re.findall(f' data-{name}="([^"]*)"', page[page.index(" data-live="):])[0])
+    return html.unescape(re.findall(f' data-{name}="([^"]*)"', page[page.index(' id="live"'):])[0])
 
 
 def main() -> None:
