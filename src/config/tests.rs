@@ -54,14 +54,20 @@ fn keys(prefix: &str, value: &Value, found: &mut BTreeSet<String>) {
 
 #[test]
 fn the_example_contains_exactly_the_existing_keys() {
-    let mut config = parse(EXAMPLE, &[]).unwrap();
+    let example = EXAMPLE.replace("# level_max =", "level_max =");
+    let mut config = parse(&example, &[]).unwrap();
     // This key is only written if it is true.
     config.cluster.members[0].witness = true;
     let (mut known, mut written) = (BTreeSet::new(), BTreeSet::new());
     keys("", &serde_json::to_value(config).unwrap(), &mut known);
-    let table: toml::Table = EXAMPLE.parse().unwrap();
+    let table: toml::Table = example.parse().unwrap();
     keys("", &serde_json::to_value(table).unwrap(), &mut written);
     assert_eq!(known, written);
+}
+
+#[test]
+fn a_copy_of_the_example_does_not_hold_the_level_after_an_upgrade() {
+    assert_eq!(parse(EXAMPLE, &[]).unwrap().cluster.level_max, None);
 }
 
 #[test]

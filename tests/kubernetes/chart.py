@@ -68,7 +68,7 @@ with tempfile.TemporaryDirectory() as parent:
     assert list(yaml.safe_load_all(nested)) == list(plain.values())
 
 schema = json.loads((CONFIG / "helm/values.schema.json").read_text())
-example = tomllib.loads((CONFIG / "aegis.example.toml").read_text())
+example = tomllib.loads((CONFIG / "aegis.example.toml").read_text().replace("# level_max =", "level_max ="))
 for section in set(example) - {"node"}:
     allowed = schema["properties"]["settings"]["properties"][section]["propertyNames"]["enum"]
     assert set(allowed) == set(example[section]), section

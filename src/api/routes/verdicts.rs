@@ -150,7 +150,7 @@ fn no_verdict(record: &ProposalRecord, finality: Finality) -> Problem {
     let (no, status) = (record.no, record.status.as_str());
     let detail = match finality {
         Finality::Never if record.frozen.is_none() => format!("{no} gets no verdict, since its vote never opened"),
-        Finality::Never => format!("{no} gets no verdict, since it was decided before the cluster gave verdicts"),
+        Finality::Never => format!("{no} has no verdict, since the cluster gives verdicts only from level 10 on"),
         Finality::Awaited(Some(at)) => format!("{no} is not final until {}", at.rfc3339()),
         Finality::Awaited(None) => format!("{no} is not final yet; its status is {status}"),
         Finality::Unsigned(_) | Finality::Final(_) => {

@@ -97,7 +97,7 @@ pub(crate) enum ClusterCommand {
 pub(crate) enum LevelDecision {
     /// Keep the current level, so that nodes can go back to an older version
     Hold,
-    /// Let the level rise again as soon as all nodes support the next one
+    /// Let the level rise again, once all nodes have supported the next one for ten minutes
     Release,
     /// Raise the level now
     Raise {
@@ -176,7 +176,7 @@ async fn level(context: &mut Context<'_>, client: &Client, decision: Option<&Lev
         }
         Some(LevelDecision::Release) => {
             client.hold_level(false).await?;
-            Some("The level is not held any more. It rises as soon as all nodes support the next one.")
+            Some("The level is not held any more. It rises once all nodes have supported the next one for ten minutes.")
         }
     };
     let status = client.status().await?;
