@@ -1,6 +1,7 @@
 //! Submits certificates, missing ballots and messages for secret votes to the replicated ledger.
 
 use aegis_ledger::{Ballot, Command, HeadSignature, LedgerTime, OmittedBallot, Ordinal};
+use aegis_peers::NodeId;
 use futures::future::BoxFuture;
 use thiserror::Error;
 
@@ -39,8 +40,8 @@ pub trait Recorder: Send + Sync {
     /// What this node knows about its leader.
     fn leader(&self) -> LeaderReport;
 
-    /// Returns true if this node takes itself for the leader.
-    fn leads(&self) -> bool;
+    /// The node that this one takes for the leader, which can be itself.
+    fn leading_node(&self) -> Option<NodeId>;
 
     /// The time on this node's clock.
     fn now(&self) -> LedgerTime;

@@ -15,7 +15,6 @@ use std::time::Duration;
 use aegis_crypto::{SecretKey, Signatures};
 use aegis_ledger::query::{self, HeadTask};
 use aegis_ledger::{BATCH_MAX, HeadSignature, LedgerTime, SeatSignature, SpaceId, VerdictHead};
-use aegis_peers::NodeId;
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
@@ -93,12 +92,11 @@ impl VerdictSigner {
     }
 
     async fn hand_in(&self, own: Vec<HeadSignature>, quorum: usize, notices: &mut Outbox) {
-        let leader = self.recorder.leader().leader.and_then(|leader| NodeId::new(leader.node));
-        match leader {
+        match self.recorder.leading_node() {
             Some(leader) if self.inbox.has_heard_from(leader) => {
                 notices.send(Some(leader), &CommitteeNotice::VerdictSignatures(own).encode());
             }
-            _ if self.recorder.leads() => {
+            Some(leader) if !notices.nodes().contains(&leader) => {
                 drop(timeout(COLLECT_WITHIN, self.collector.await_quorum(&own, quorum)).await);
                 self.submit(&self.collector.complete(own)).await;
             }

@@ -6,6 +6,7 @@ use aegis_committee::{CommitReport, Leader, LeaderReport, RecordError, Recorder}
 use aegis_ledger::{
     Answer, Ballot, Command, Entry, HeadSignature, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal, query,
 };
+use aegis_peers::NodeId;
 use aegis_raft::{Clock, RaftMemberRole, RaftNode, RaftSubmitError};
 use aegis_storage::Store;
 use futures::FutureExt as _;
@@ -114,9 +115,8 @@ impl Recorder for LeaderRecorder {
         }
     }
 
-    fn leads(&self) -> bool {
-        let status = self.raft.status();
-        status.leader == Some(status.id)
+    fn leading_node(&self) -> Option<NodeId> {
+        self.raft.status().leader
     }
 
     fn now(&self) -> LedgerTime {

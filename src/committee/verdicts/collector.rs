@@ -45,6 +45,9 @@ mod tests {
 
     use super::*;
 
+    const CLUB: Option<&str> = Some("0123456789abcdef");
+    const SHOP: Option<&str> = Some("fedcba9876543210");
+
     fn signature(seat: u8, space: Option<&str>, size: u64) -> HeadSignature {
         let signature = SeatSignature::new(&SecretKey::from_seed(&[seat; 32]).sign(b"head"));
         HeadSignature { space: space.map(|it| it.parse().unwrap()), size, seat: SeatNo(seat), signature }
@@ -53,14 +56,14 @@ mod tests {
     #[test]
     fn each_node_adds_one_signature_to_the_quorum_of_a_head() {
         let (collector, node) = (SignatureCollector::default(), |id| NodeId::new(id).unwrap());
-        let own = vec![signature(0, None, 5), signature(0, Some("club"), 2)];
+        let own = vec![signature(0, None, 5), signature(0, CLUB, 2)];
         let has_quorum = || collector.await_quorum(&own, 3).now_or_never().is_some();
 
-        collector.add(node(2), vec![signature(3, None, 5), signature(1, None, 5), signature(1, Some("club"), 2)]);
+        collector.add(node(2), vec![signature(3, None, 5), signature(1, None, 5), signature(1, CLUB, 2)]);
         assert!(!has_quorum(), "one node has made a quorum");
-        collector.add(node(3), vec![signature(2, None, 5), signature(2, Some("club"), 1)]);
+        collector.add(node(3), vec![signature(2, None, 5), signature(2, CLUB, 1)]);
         assert!(!has_quorum(), "the signature of an earlier head has counted");
-        collector.add(node(3), vec![signature(2, None, 5), signature(2, Some("club"), 2), signature(2, Some("b"), 1)]);
+        collector.add(node(3), vec![signature(2, None, 5), signature(2, CLUB, 2), signature(2, SHOP, 1)]);
         assert!(has_quorum());
 
         let all = collector.complete(own.clone());
