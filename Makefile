@@ -245,7 +245,7 @@ soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each
 
 .PHONY: life
 life: release ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run
-	@scripts/deps faketime iptables kill ssh xz
+	@scripts/deps faketime iptables kill node_modules ssh xz
 	older=$$(scripts/older-binary cc88a75); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
 	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
 	    scripts/cargo test $(DEV) --test rest -- life:: --nocapture

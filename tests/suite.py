@@ -59,10 +59,11 @@ TOOLS = {
     "jq": SHELL_EXAMPLES + "extensions::pipelines::",
     "kill": "aegis::operations::",
     "mkfs.ext4": "survival::a_power_loss",
-    "node": BOTH_CLIENTS,
+    "node": BOTH_CLIENTS + "operations::life::",
     "node_modules": BOTH_CLIENTS + """
         extensions::enrolment:: extensions::generated:: extensions::notify:: extensions::safe::
-        extensions::threshold_signatures:: operations::programs:: the_script_accepts_every_rendering""",
+        extensions::threshold_signatures:: operations::life:: operations::programs::
+        the_script_accepts_every_rendering""",
     "openssl": SHELL_EXAMPLES,
     "prometheus": "operations::observed::",
     "promtool": "operations::observed::",
