@@ -46,9 +46,9 @@ const BYTES_BESIDE_STATEMENT: usize = 72;
 impl VersionedEntry {
     fn encode(&self) -> Vec<u8> {
         let (Self::V1(entry) | Self::Hinted(entry, _)) = self;
-        let bytes_of = |ballot: &Ballot| ballot.jws.len() + BYTES_BESIDE_STATEMENT;
+        let bytes_of = |ballot: &Ballot| ballot.jws.len().saturating_add(BYTES_BESIDE_STATEMENT);
         let ballots = if let Command::Cast(ballots) = &entry.command { ballots.iter().map(bytes_of).sum() } else { 0 };
-        codec::encode(self, codec::USUAL_BYTES + ballots)
+        codec::encode(self, codec::USUAL_BYTES.saturating_add(ballots))
     }
 }
 
