@@ -49,7 +49,7 @@ pub(crate) struct VerdictSigner {
 struct SigningRound {
     /// The seat's signatures that the ledger lacks.
     signatures: Vec<HeadSignature>,
-    /// How many of them the seat has not made before.
+    /// The number of heads that the seat has signed for the first time in this round.
     new: usize,
     quorum: usize,
     /// Whether the seat may be needed without a further change of the heads.

@@ -17,7 +17,7 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::approvals::failure_of;
 
-/// How long a node may hold a request. After it, the command looks at the proposal again.
+/// The timeout of a long poll. The command reads the proposal again after each one.
 const WAIT: Duration = Duration::from_secs(1);
 /// The first pause after a node has answered at once, as it does during the delay of a policy.
 const PAUSE_MIN: Duration = Duration::from_millis(25);
