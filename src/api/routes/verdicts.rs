@@ -6,7 +6,9 @@ use std::time::Duration;
 
 use aegis_answers::{PAGE_ITEMS_MAX, ProblemDocument, schema};
 use aegis_ledger::query::{self, Finality};
-use aegis_ledger::{Archive, DEFAULT_SPACE, ProblemCode, ProposalRecord, Record as _, Refusal, SpaceId, SpaceRecord};
+use aegis_ledger::{
+    Archive, DEFAULT_SPACE, Level, ProblemCode, ProposalRecord, Record as _, Refusal, SpaceId, SpaceRecord,
+};
 
 use super::long_poll::LongPoll;
 use crate::backend::{Consistency, LedgerView};
@@ -66,7 +68,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             return Ok(Reply::bytes("application/json", body).at(view.index));
         }
         let record = ProposalRecord::read(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
-        let finality = query::finality(&*view.archive, &record)?;
+        let (finality, level) = (query::finality(&*view.archive, &record)?, query::core(&*view.archive)?.level);
         drop(view);
         let goes_on = match finality {
             Finality::Never => false,
@@ -74,7 +76,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             Finality::Unsigned(_) | Finality::Final(_) => long_poll.wait_for_change(heads.changed()).await,
         };
         if !goes_on {
-            return Err(no_verdict(&record, finality));
+            return Err(no_verdict(&record, finality, level));
         }
         consistency = Consistency::Stale;
     }
@@ -146,16 +148,19 @@ pub(super) async fn read_decided(
     Ok((view, call.own_space()))
 }
 
-fn no_verdict(record: &ProposalRecord, finality: Finality) -> Problem {
-    let (no, status) = (record.no, record.status.as_str());
+fn no_verdict(record: &ProposalRecord, finality: Finality, level: Level) -> Problem {
+    let (no, status, first) = (record.no, record.status.as_str(), Level::first(Level::has_verdicts));
+    let never = |why: &str| Problem::new(ProblemCode::NoVerdict, format!("{no} gets no verdict, since {why}"));
     let detail = match finality {
-        Finality::Never if record.frozen.is_none() => format!("{no} gets no verdict, since its vote never opened"),
-        Finality::Never => format!("{no} has no verdict, since the cluster gives verdicts only from level 10 on"),
+        Finality::Never if record.frozen.is_none() => return never("its vote never opened"),
+        Finality::Never if level.has_verdicts() => return never(&format!("it was final before level {first}")),
+        // The rise of the level decides which proposals still get one.
+        Finality::Never => format!("the cluster is at level {level}, and gives verdicts only from level {first} on"),
         Finality::Awaited(Some(at)) => format!("{no} is not final until {}", at.rfc3339()),
         Finality::Awaited(None) => format!("{no} is not final yet; its status is {status}"),
         Finality::Unsigned(_) | Finality::Final(_) => {
             format!("the committee has not signed the verdict of {no} yet; try again in a moment")
         }
     };
-    Problem::new(if finality == Finality::Never { ProblemCode::NoVerdict } else { ProblemCode::NotFinal }, detail)
+    Problem::new(ProblemCode::NotFinal, detail)
 }

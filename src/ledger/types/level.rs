@@ -303,7 +303,7 @@ levels! {
         /// **Before, one sham appeal ended the time for appeals, and an author could cancel a second vote.**
         pub has_elector_rights;
         /// A proposal gets a verdict when it has ended for good, and appeal windows begin again after a restore or a late certificate.
-        pub(crate) has_verdicts;
+        pub has_verdicts;
         /// Each space has parameters with versions, and no decision undoes a later one. A proposal that sets `parameters` can have no action.
         pub has_versions;
         /// The cluster has the policies for services, and the genesis document can choose them and name deciders. Changes of the cluster are refused until these can vote.

@@ -20,7 +20,7 @@ const PAGE_BYTES: usize = 1 << 20;
 /// Whether a proposal has its verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finality {
-    /// It never gets one: it has ended before the cluster gave verdicts, or before its vote opened.
+    /// It gets none at this level: the cluster gives no verdicts, or it has ended before they began or its vote opened.
     Never,
     /// The value is the earliest time of the verdict, unless that depends on what people do.
     Awaited(Option<LedgerTime>),

@@ -49,6 +49,27 @@ fn a_request_that_waits_gets_the_verdict_right_after_the_certificate() {
     assert_eq!(verdict(&mut cluster, 2, &approved).map(|it| (it.answer, it.number)), Some((VerdictAnswer::Yes, 2)));
 }
 
+/// Programs and mirrors stop asking when they get `no_verdict`.
+#[test]
+fn before_level_10_no_node_says_that_a_vote_never_gets_a_verdict() {
+    let mut cluster = Cluster::with_three_seats();
+    cluster.set("cluster.level", 9);
+    cluster.begin();
+    cluster.cli_ok("cluster level hold");
+    let ended = cluster.decide(1, "Roof");
+    cluster.certified(1, &ended);
+    cluster.skip(minutes(WAITS_MINUTES));
+    let appealable = cluster.decide(1, "Door");
+    cluster.certified(1, &appealable);
+    assert_eq!(cluster.get(1, &format!("/proposals/{appealable}/verdict")).is(404)["code"], "not_final");
+
+    cluster.cli_ok("cluster level release");
+    cluster.cli_ok("cluster level raise");
+    assert_eq!(cluster.get(1, &format!("/proposals/{ended}/verdict")).is(410)["code"], "no_verdict");
+    cluster.skip(minutes(WAITS_MINUTES));
+    assert_eq!(verdict(&mut cluster, 2, &appealable).map(|it| it.answer), Some(VerdictAnswer::Yes));
+}
+
 #[test]
 fn no_seat_signs_the_verdict_of_an_appeal_window_that_a_liar_has_ended_early() {
     let (mut cluster, proposal) = with_an_approval();
