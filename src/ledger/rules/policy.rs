@@ -241,7 +241,7 @@ impl Policy {
         }
     }
 
-    pub(crate) fn all_for_services() -> [Self; Category::ALL.len()] {
+    pub fn all_for_services() -> [Self; Category::ALL.len()] {
         Category::ALL.map(Self::for_services)
     }
 

@@ -43,9 +43,12 @@ fn compare_policies(states: States<'_>, found: &mut LaterChanges) -> Result<(), 
         let (policy, name) = (&record.policy, &record.policy.name);
         let install = |category| InstallPolicy { policy: Box::new(policy.clone()), category };
         let may_repeat = |old: &Policy| is_new_cluster && record.proposal.is_none() && is_as_strict(policy, old);
+        let is_same = |other: &Policy| other.has_same_rules(policy);
         let author = record.proposal.map_or("an administrator or an upgrade".to_owned(), |no| no.to_string());
         match before.get(name).map(|it| &it.policy) {
-            Some(old) if old.has_same_rules(policy) => {}
+            Some(old) if is_same(old) => {}
+            // The rise of the level installs these again.
+            None if record.proposal.is_none() && Policy::all_for_services().iter().any(is_same) => {}
             Some(old) if may_repeat(old) => found.repeat(format!("policy {name}"), install(None)),
             _ => found.left.push(format!(
                 "{author} has set the policy {name}, with the threshold {} and the quorum {}: {PROPOSE_POLICY}",

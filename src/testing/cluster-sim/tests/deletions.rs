@@ -110,7 +110,8 @@ fn a_raise_and_deletions_survive_crashes_and_a_restore() {
     wait_until_done(&mut cluster, 1);
     check(&mut cluster);
 
-    cluster.restore("level-9");
+    let said = cluster.restore("level-9");
+    assert!(!said.contains("services-standard"), "the rise of the level installs it again: {said}");
     cluster.get(1, "/spaces/club").is(404);
 }
 
