@@ -257,8 +257,8 @@ impl NodePlan {
     pub fn config(&self, admin_token: Digest, founders: &[Self]) -> Config {
         let (id, name) = (self.id, self.name());
         let mut config = Config::new(NodeConfig { id, name }, admin_token);
-        config.cluster.level = Some(Level::LATEST.number());
         if founders.iter().any(|founder| founder.id == self.id) {
+            config.cluster.level = Some(Level::LATEST.number());
             config.cluster.members = founders.iter().map(Self::member).collect();
         }
         config.api.listen = self.listen(self.ports.api);
