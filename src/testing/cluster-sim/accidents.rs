@@ -4,7 +4,7 @@ use std::fs;
 use std::time::Duration;
 
 use crate::cluster::{Cluster, proposal};
-use crate::invariants::{Invariant, Invariants};
+use crate::invariants::Invariant;
 use crate::recovery;
 
 /// After this time, the members have a node's milestone on their disks (SECURITY.md).
@@ -58,7 +58,7 @@ pub fn boot_old_nodes(cluster: &mut Cluster) {
     };
     swap(cluster, [("store", "restored"), ("restored/replaced-1", "store")]);
     // The two incarnations have the same terms.
-    cluster.invariants = Invariants::default();
+    cluster.invariants.begin_anew();
     cluster.invariants.add_liar(restored);
     cluster.start(restored);
     cluster.until("the restored node listens", |it| it.status(restored));
@@ -70,5 +70,5 @@ pub fn boot_old_nodes(cluster: &mut Cluster) {
     Invariant::OneLog.require(ended.is_some(), || "nodes from before the restore still run".to_owned());
     swap(cluster, [("store", "restored/replaced-1"), ("restored", "store")]);
     cluster.kill(restored);
-    cluster.invariants = Invariants::default();
+    cluster.invariants.begin_anew();
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::accidents;
 use crate::cluster::Cluster;
-use crate::invariants::{ClientHistory, Invariants};
+use crate::invariants::ClientHistory;
 use crate::world::ProcessId;
 
 #[derive(Default)]
@@ -73,7 +73,7 @@ fn restore_in_place(cluster: &mut Cluster, line: &str) -> String {
     for id in cluster.running() {
         cluster.kill(id);
     }
-    cluster.invariants = Invariants::default();
+    cluster.invariants.begin_anew();
     cluster.cli_ok(line)
 }
 

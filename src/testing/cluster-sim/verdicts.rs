@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use aegis_answers::governance::Appeal;
 use aegis_crypto::{Digest, merkle};
-use aegis_ledger::{Founding, LedgerTime, Outcome, SpaceId, Statement, Verdict, VerdictAnswer};
+use aegis_ledger::{Founding, LedgerTime, Level, Outcome, SpaceId, Statement, Verdict, VerdictAnswer};
 use aegis_verify::{ProvenVerdict, VerdictTrust};
 
 use crate::cluster::Cluster;
@@ -23,12 +23,15 @@ pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>, has_ris
     cluster.skip(ALL_WAITS);
     let (genesis, foundings) = (cluster.genesis(), Vec::from_iter(founding.cloned()));
     let trust = VerdictTrust { genesis: &genesis, foundings: &foundings, accepts_uncertified: true };
+    let status = cluster.get(cluster.running()[0], "/status");
+    let level = serde_json::from_value(status.is(200)["level"]["number"].clone()).unwrap();
+    let gives_verdicts = Level::reported(level).has_verdicts();
     let mut by_space = BTreeMap::<_, Vec<Verdict>>::new();
     for proposal in cluster.list("/proposals", "proposals") {
         let (id, node) = (proposal["proposal_id"].as_str().unwrap(), cluster.running()[0]);
         let is_unused = proposal["type"] == "approval" && proposal["status"] == "implementation";
         let path = format!("/proposals/{id}/verdict");
-        let is_earlier = has_risen && cluster.get(node, &path).status == 410;
+        let is_earlier = !gives_verdicts || (has_risen && cluster.get(node, &path).status == 410);
         let has_opened = proposal["electorate_size"].is_u64() && !is_earlier;
         let file = cluster.within(if has_opened && !is_unused { SIGNED_WITHIN } else { Duration::ZERO }, |it| {
             it.get_stale(node, &path)
@@ -51,14 +54,17 @@ pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>, has_ris
 
 /// The verdict must follow from the last statement that a quorum has signed about the proposal.
 fn check_answer(cluster: &Cluster, verdict: &Verdict) {
-    let certified = &cluster.invariants.signatures.certified;
     if verdict.closing.is_none() {
+        let certified = &cluster.invariants.signatures.certified;
         return Invariant::OneVerdict
             .require(certified.iter().all(|it| it.proposal != verdict.proposal), || format!("{verdict:?}"));
     }
     let named = last_statement(cluster, verdict);
     let is_right = named.is_some_and(|named| {
-        let mut later = certified.iter().filter(|it| it.incarnation == named.incarnation && it.ordinal > named.ordinal);
+        let mut later = cluster
+            .invariants
+            .all_certified()
+            .filter(|it| it.incarnation == named.incarnation && it.ordinal > named.ordinal);
         let is_lost = named.incarnation != verdict.incarnation;
         (named.proposal, named.proposal_digest) == (verdict.proposal, verdict.proposal_digest)
             && (is_lost || later.all(|it| it.proposal != named.proposal) || verdict.outcome == Outcome::Expired)
@@ -82,7 +88,7 @@ fn due_ms(cluster: &Cluster, verdict: &Verdict) -> u64 {
 }
 
 fn last_statement<'c>(cluster: &'c Cluster, verdict: &Verdict) -> Option<&'c Statement> {
-    cluster.invariants.signatures.certified.iter().find(|it| Some(Digest::of(it.to_canonical())) == verdict.closing)
+    cluster.invariants.all_certified().find(|it| Some(Digest::of(it.to_canonical())) == verdict.closing)
 }
 
 /// The ledger has all acknowledged appeals. The verdict waits for their review, and for the second vote if there is one.

@@ -5,7 +5,6 @@ use std::fs;
 use serde_json::{Value, json};
 
 use super::{API_PORT, Cluster, OPERATOR, PEER_PORT};
-use crate::invariants::Invariants;
 use crate::world::{Exit, Host, ProcessId, address, disk};
 
 impl Cluster {
@@ -123,7 +122,7 @@ impl Cluster {
             fs::rename(self.file(id, ""), self.world.path(lost)).unwrap();
         }
         let said = self.cli_ok(&line);
-        self.invariants = Invariants::default();
+        self.invariants.begin_anew();
         self.start_all();
         said
     }
@@ -134,7 +133,7 @@ impl Cluster {
             self.kill(id);
         }
         let said = self.cli_json(line);
-        self.invariants = Invariants::default();
+        self.invariants.begin_anew();
         self.start_all();
         said
     }

@@ -13,6 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::ops::RangeInclusive;
 
+use aegis_ledger::Statement;
+
 pub use self::clients::ClientHistory;
 use self::log::LogHistory;
 pub use self::signatures::Signatures;
@@ -111,9 +113,23 @@ pub struct Invariants {
     pub(crate) heads: SignedHeads,
     /// For each time that the operator has set ledger time back: the true time, and the wrong one.
     pub(crate) corrections: Vec<RangeInclusive<u64>>,
+    /// The statements that a quorum has signed before a restore.
+    certified_earlier: Vec<Statement>,
 }
 
 impl Invariants {
+    /// Forgets the cluster before a restore, except what its verdicts follow from.
+    pub(crate) fn begin_anew(&mut self) {
+        let Self { signatures, corrections, mut certified_earlier, .. } = std::mem::take(self);
+        certified_earlier.extend(signatures.certified);
+        *self = Self { corrections, certified_earlier, ..Self::default() };
+    }
+
+    /// The statements that a quorum has signed, in all incarnations.
+    pub(crate) fn all_certified(&self) -> impl Iterator<Item = &Statement> {
+        self.certified_earlier.iter().chain(&self.signatures.certified)
+    }
+
     pub fn add_liar(&mut self, node: Host) {
         self.may_have_forked |= !self.learners.contains(&node);
         self.liars.insert(node);
