@@ -21,7 +21,7 @@ use openraft::RaftNetworkFactory;
 use openraft::errors::{Fatal, ReplicationClosed, StreamingError};
 use openraft::network::{Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption};
 use openraft::raft::{
-    AppendEntriesRequest, AppendError, SnapshotResponse, TransferLeaderError, TransferLeaderRequest,
+    AppendEntriesRequest, AppendError, ConflictHint, SnapshotResponse, TransferLeaderError, TransferLeaderRequest,
     TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::type_config::alias::SnapshotOf;
@@ -33,6 +33,7 @@ use crate::addresses::MemberAddresses;
 use crate::apply::roster::Roster;
 use crate::clock::check::ClockOffsets;
 use crate::log::commits::{self, UrgentCommits};
+use crate::log::disk::read_applied;
 use crate::log::set_back::Acknowledgements;
 use crate::protocol::answers::{FalseAnswer, LaterTerms, SentAppend};
 use crate::protocol::milestones::Milestones;
@@ -305,7 +306,9 @@ impl NodeClients {
         self.acknowledgements.record(from, term, result);
         match result {
             AppendResult::Matches(matching) => Ok(Ok(matching.map(Into::into))),
-            AppendResult::Conflicts(at) => Ok(Err(AppendError::Conflict { log_id: at.into(), hint: None })),
+            AppendResult::Conflicts(at) => {
+                Ok(Err(AppendError::Conflict { log_id: at.into(), hint: self.guess_end_of_log(at.index)? }))
+            }
             AppendResult::Outvoted(vote) => {
                 let vote = self.later_terms.believe(from, sent.leader, vote.into());
                 Ok(Err(AppendError::HigherVote(vote.map_err(|error| unreachable(&error))?)))
@@ -315,6 +318,13 @@ impl NodeClients {
                 Err(unreachable(&TimestampsAhead { node: from, stamp_ms, clock_ms }))
             }
         }
+    }
+
+    /// Tells openraft where to look first in the log of a follower that lacks an entry: a majority has the last applied one.
+    /// Its binary search of the whole log takes many round trips, during which a new leader commits nothing.
+    fn guess_end_of_log(&self, lacking: u64) -> Result<Option<ConflictHint<Types>>, RpcError> {
+        let applied = read_applied(&self.store).map_err(|error| unreachable(&error))?.last;
+        Ok(applied.filter(|applied| applied.index < lacking).map(|applied| ConflictHint::new(vec![applied])))
     }
 }
 

@@ -81,6 +81,27 @@ fn round_trips_of_300_ms() {
     works_with_and_without_a_node(Slowness::Distance);
 }
 
+/// The leader crashes with a write in flight, which has reached only one follower.
+#[test]
+fn a_new_leader_needs_no_search_of_a_long_log_before_it_commits() {
+    let mut cluster = begun(Cluster::of(3));
+    cluster.fill(1, 500);
+    cluster.slow_down(Slowness::Distance);
+    cluster.run_for(seconds(2));
+    cluster.kill(3);
+    let _in_flight = cluster.send(1, "/proposals", None, &proposal("Roof", 60));
+    cluster.run_for(Duration::from_millis(250));
+    cluster.kill(1);
+    cluster.start(3);
+    let became_leader =
+        |it: &mut Cluster| it.lines(2, "leader changed").any(|line| line.optional("leader") == Some(2)).then_some(());
+    cluster.until("node 2 leads", became_leader);
+    let began = cluster.world.now();
+    cluster.until("the write is committed", |it| it.get_stale(2, "/proposals/prop_501"));
+    let round_trips = (cluster.world.now() - began).as_millis() / 300;
+    assert!(round_trips < 9, "it took {round_trips} round trips, enough for a binary search of 500 entries");
+}
+
 #[test]
 fn links_of_one_megabit() {
     works_with_and_without_a_node(Slowness::Bandwidth);
