@@ -211,6 +211,10 @@ impl Run {
         if std::mem::take(&mut self.plan.sets_back) {
             let began_ms = self.cluster.now_ms();
             accidents::set_back(&mut self.cluster, self.plan.suspect, self.plan.witnesses > 0);
+            if self.plan.has_committee {
+                // The operator has overwritten a seat key that an earlier backup needs.
+                self.backup = self.plan.restores.then(Backup::default);
+            }
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
         let node = self.any_node();
