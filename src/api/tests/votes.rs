@@ -83,12 +83,17 @@ async fn another_caller_writes_while_the_excess_of_one_waits() {
             assert!(answer.is_err(), "{answer:?}");
         }
     }
-    world.node.gate.add_permits(permits);
+    // The two entries at the gate are applied in any order.
+    world.node.gate.add_permits(2);
+    for _ in 0..2 {
+        requests.next().await.unwrap().ok(201);
+    }
+    let votes = world.read(&format!("/proposals/{proposal}/votes")).await;
+    assert!([0, 1].iter().any(|at| votes["votes"][at]["voter"] == "a8"), "{votes}");
+    world.node.gate.add_permits(permits - 2);
     while let Some(answer) = requests.next().await {
         answer.ok(201);
     }
-    let votes = world.read(&format!("/proposals/{proposal}/votes")).await;
-    assert_eq!(votes["votes"][1]["voter"], "a8", "{votes}");
 }
 
 #[tokio::test]
