@@ -31,7 +31,7 @@ pub(crate) fn review(cluster: &mut Cluster, founding: Option<&Founding>, has_ris
         let (id, node) = (proposal["proposal_id"].as_str().unwrap(), cluster.running()[0]);
         let is_unused = proposal["type"] == "approval" && proposal["status"] == "implementation";
         let path = format!("/proposals/{id}/verdict");
-        let is_earlier = !gives_verdicts || (has_risen && cluster.get(node, &path).status == 410);
+        let is_earlier = has_risen && (!gives_verdicts || cluster.get(node, &path).status == 410);
         let has_opened = proposal["electorate_size"].is_u64() && !is_earlier;
         let file = cluster.within(if has_opened && !is_unused { SIGNED_WITHIN } else { Duration::ZERO }, |it| {
             it.get_stale(node, &path)
