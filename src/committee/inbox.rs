@@ -12,6 +12,8 @@ use aegis_peers::NodeId;
 use bytes::Bytes;
 use tokio::sync::Notify;
 
+use crate::unrecorded::SubmissionEnd;
+
 /// Maximum number of protocol messages that wait for each sending node.
 const MESSAGES_PER_NODE_MAX: usize = 4_096;
 /// Maximum size of the protocol messages that wait for each sending node: two messages of the maximum size.
@@ -111,8 +113,7 @@ struct InboxState {
     ledger_changed: bool,
     accepted: Vec<AcceptedBallot>,
     accepted_bytes: usize,
-    /// Closings whose certificates were not recorded and must be submitted again.
-    unrecorded: Vec<Ordinal>,
+    ended_submissions: Vec<(Ordinal, SubmissionEnd)>,
     behind: BTreeSet<SeatNo>,
     stopping: bool,
 }
@@ -136,8 +137,8 @@ pub(crate) struct InboxBatch {
     pub(crate) accepted: Vec<AcceptedBallot>,
     /// The seats that are in an earlier view.
     pub(crate) behind: BTreeSet<SeatNo>,
-    /// Closings whose certificates were not recorded and must be submitted again.
-    pub(crate) unrecorded: Vec<Ordinal>,
+    /// The submissions of certificates that have ended.
+    pub(crate) ended_submissions: Vec<(Ordinal, SubmissionEnd)>,
     pub(crate) stopping: bool,
 }
 
@@ -274,9 +275,9 @@ impl Inbox {
         self.filled.notify_one();
     }
 
-    /// Reports that a certificate was not recorded.
-    pub(crate) fn unrecorded(&self, ordinal: Ordinal) {
-        self.state.lock().unrecorded.push(ordinal);
+    /// Reports how the submission of a certificate has ended.
+    pub(crate) fn end_submission(&self, ordinal: Ordinal, end: SubmissionEnd) {
+        self.state.lock().ended_submissions.push((ordinal, end));
         self.filled.notify_one();
     }
 
@@ -302,7 +303,7 @@ impl InboxState {
         // Settled ballots alone do not wake the validator.
         let mut queues = self.queues.values().chain(self.notices.values());
         queues.any(|queue| !queue.messages.is_empty())
-            || !self.unrecorded.is_empty()
+            || !self.ended_submissions.is_empty()
             || !self.behind.is_empty()
             || self.ledger_changed
             || self.accepted.len() >= UNCOUNTED_MAX
@@ -324,7 +325,7 @@ impl InboxState {
             submitted: std::mem::take(&mut self.submitted),
             ledger_changed: std::mem::take(&mut self.ledger_changed),
             accepted: self.take_accepted(),
-            unrecorded: std::mem::take(&mut self.unrecorded),
+            ended_submissions: std::mem::take(&mut self.ended_submissions),
             behind: std::mem::take(&mut self.behind),
             stopping: self.stopping,
         };
@@ -409,8 +410,8 @@ mod tests {
         assert!(inbox.take(None).ledger_changed);
         inbox.accepted(&ballots(UNCOUNTED_MAX));
         assert_eq!(inbox.take(None).accepted.len(), UNCOUNTED_MAX);
-        inbox.unrecorded(Ordinal(7));
-        assert_eq!(inbox.take(None).unrecorded, [Ordinal(7)]);
+        inbox.end_submission(Ordinal(7), SubmissionEnd::Failed);
+        assert_eq!(inbox.take(None).ended_submissions, [(Ordinal(7), SubmissionEnd::Failed)]);
         inbox.stop();
         assert!(inbox.take(None).stopping);
     }

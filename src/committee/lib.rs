@@ -48,6 +48,7 @@ mod secret;
 mod service;
 mod status;
 mod sums;
+mod unrecorded;
 mod validator;
 mod verdicts;
 

@@ -12,12 +12,12 @@ mod inclusion;
 mod leader;
 mod post_quantum;
 mod publication;
+mod recording;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use aegis_crypto::certificate::Certificate;
 use aegis_crypto::{Committee, Digest, SeatNo, SecretKey, Signatures};
 use aegis_ledger::query::BallotVerifier;
 use aegis_ledger::{ArchiveError, CommitteeRecord, Epoch, Genesis, Ordinal, query};
@@ -37,7 +37,7 @@ use crate::ballots::held::HeldBallots;
 use crate::counts::Counts;
 use crate::delays::{self, SeatDelays};
 use crate::disk::SafetyDisk;
-use crate::distrust::{DistrustedNodes, Leader};
+use crate::distrust::DistrustedNodes;
 use crate::error::ValidatorError;
 use crate::follow::LedgerFollower;
 use crate::gate::SigningGate;
@@ -48,26 +48,13 @@ use crate::objections::ClosingObjections;
 use crate::observer::{Dropped, ValidatorObserver};
 use crate::outbox::Outbox;
 use crate::published::PublishedHead;
-use crate::record::{RecordError, Recorder};
+use crate::record::Recorder;
 use crate::secret::HeldContributions;
 use crate::status::{ValidatorStatus, note};
 use crate::sums::SealedSums;
+use crate::unrecorded::UnrecordedCertificates;
 use crate::validator::post_quantum::PostQuantumSeat;
 use crate::verdicts::collector::SignatureCollector;
-
-/// One seat submits a certificate at once. The others follow in turn at this interval, if the ledger still lacks it.
-const RECORD_PAUSE: Duration = Duration::from_millis(150);
-/// Pause before a certificate that was not recorded is submitted again.
-const RECORD_RETRY: Duration = Duration::from_millis(500);
-
-/// A certificate that the ledger has not recorded yet.
-struct UnrecordedCertificate {
-    certificate: Arc<Certificate>,
-    /// When the certificate must be submitted; `None` while it is being submitted.
-    due: Option<Instant>,
-    /// True once the seat has compared the certificate with its own history.
-    is_compared: bool,
-}
 
 /// The state of the PBFT protocol in one epoch.
 struct EpochSession {
@@ -79,7 +66,7 @@ struct EpochSession {
     validator: Validator<SafetyDisk>,
     me: SeatNo,
     follower: LedgerFollower,
-    unrecorded: BTreeMap<Ordinal, UnrecordedCertificate>,
+    unrecorded: UnrecordedCertificates,
     /// The newest stable checkpoint of the PBFT protocol, as a signed note.
     checkpoint: Option<Arc<str>>,
     /// The newest checkpoint of the audit log.
@@ -222,7 +209,7 @@ impl ValidatorLoop {
                 return Some(Instant::now());
             }
             let protocol = session.validator.wake_at().map(|time| self.instant(time));
-            let recording = session.unrecorded.values().filter_map(|one| one.due).min();
+            let recording = session.unrecorded.wake_at();
             let objections = session.objections_wake_at();
             [protocol, recording, objections].into_iter().flatten().min()
         });
@@ -258,11 +245,8 @@ impl ValidatorLoop {
             for (from, message) in batch.messages {
                 inputs.extend(session.receive(from, &message, &*self.context.observer));
             }
-            let retry = Instant::now() + RECORD_RETRY;
-            for ordinal in batch.unrecorded {
-                if let Some(one) = session.unrecorded.get_mut(&ordinal) {
-                    one.due = Some(retry);
-                }
+            for (ordinal, end) in batch.ended_submissions {
+                session.unrecorded.end_submission(ordinal, end, Instant::now());
             }
         }
         self.run_protocol(inputs, batch.ledger_changed)
@@ -400,7 +384,7 @@ impl ValidatorLoop {
             validator,
             me,
             follower,
-            unrecorded: BTreeMap::new(),
+            unrecorded: UnrecordedCertificates::new(Instant::now()),
             checkpoint,
             last_sender: BTreeMap::new(),
             cases: BTreeMap::new(),
@@ -431,9 +415,7 @@ impl ValidatorLoop {
             ReplicaEffect::Judge { view, sequence, value, locked } => {
                 return self.judge(view, sequence, &value, locked).map(Some);
             }
-            ReplicaEffect::Decided(certificate) => {
-                session.decided(certificate, self.context.recorder.leader().leader, observer);
-            }
+            ReplicaEffect::Decided(certificate) => session.decided(certificate, observer),
             ReplicaEffect::Stable(stable) => {
                 tracing::debug!(ordinal = stable.head().sequence.0, "the checkpoint is stable");
                 session.checkpoint = Some(note(&session.scope, &session.record, &stable));
@@ -474,40 +456,6 @@ impl ValidatorLoop {
             );
         }
         Ok(())
-    }
-
-    /// Submits the certificates that are due.
-    fn submit_certificates(&mut self) {
-        let Some(session) = &mut self.session else {
-            return;
-        };
-        let now = Instant::now();
-        let mut offers = Vec::new();
-        for (ordinal, one) in &mut session.unrecorded {
-            if one.due.is_some_and(|due| due <= now) {
-                one.due = None;
-                offers.push((*ordinal, Arc::clone(&one.certificate)));
-            }
-        }
-        for (ordinal, certificate) in offers {
-            let envelope = certificate.to_envelope(&session.committee);
-            let omitted = session.omitted_by(&certificate);
-            let recording = self.context.recorder.record(ordinal, envelope, omitted);
-            let inbox = Arc::clone(&self.context.inbox);
-            self.context.runtime.spawn(async move {
-                match recording.await {
-                    Ok(()) => {}
-                    Err(RecordError::Busy) => inbox.unrecorded(ordinal),
-                    Err(RecordError::NotAccepted(reason)) => {
-                        tracing::debug!(ordinal = ordinal.0, reason, "the certificate is not recorded yet");
-                        inbox.unrecorded(ordinal);
-                    }
-                    Err(RecordError::Refused(reason)) => {
-                        tracing::error!(ordinal = ordinal.0, reason, "the ledger rejected a certificate");
-                    }
-                }
-            });
-        }
     }
 
     fn publish(&mut self) {
@@ -574,25 +522,6 @@ impl EpochSession {
                 None
             }
         }
-    }
-
-    /// Handles a decision of the committee, whose certificate must now get into the ledger.
-    fn decided(&mut self, certificate: Arc<Certificate>, leader: Option<Leader>, observer: &dyn ValidatorObserver) {
-        let ordinal = Ordinal(certificate.sequence());
-        if let Some(uncertified) = self.follower.uncertified(ordinal) {
-            observer.decided(Sequence(ordinal.0), uncertified.read_at.elapsed());
-        } else if ordinal <= self.follower.last_read() {
-            return;
-        }
-        let seats = self.committee.seats();
-        // The seat on the leader's node need not forward the certificate.
-        let first = leader.map_or(self.me, |leader| {
-            let found = self.last_sender.iter().find(|(_, node)| node.get() == leader.node);
-            found.map_or(seats.primary(certificate.view()), |(seat, _)| *seat)
-        });
-        let turn = (seats.count() + self.me.0 - first.0) % seats.count();
-        let due = Instant::now() + RECORD_PAUSE * u32::from(turn);
-        self.unrecorded.insert(ordinal, UnrecordedCertificate { certificate, due: Some(due), is_compared: false });
     }
 
     /// The simulation checks from these lines that a seat never contradicts itself.

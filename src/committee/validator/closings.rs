@@ -67,7 +67,7 @@ impl ValidatorLoop {
             }
         }
         for recorded in changes.recorded {
-            session.unrecorded.remove(&Ordinal(recorded.sequence.0));
+            session.unrecorded.remove(Ordinal(recorded.sequence.0));
             observer.recorded(recorded.read_at.elapsed());
             inputs.push(Input::Recorded { sequence: recorded.sequence, digest: recorded.digest });
         }

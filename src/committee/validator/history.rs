@@ -1,14 +1,19 @@
 //! Silences a seat if a quorum has signed another history than its tables have (ADR 52).
 
 use aegis_ledger::{ArchiveError, Statement, query};
-use aegis_storage::StoreView;
+use aegis_storage::Store;
 
 use super::{EpochSession, ValidatorLoop};
 
 impl EpochSession {
     /// Compares the tables with the checkpoint and the certificates that have not been compared yet. One that is ahead
     /// of the tables shows nothing, and waits.
-    fn is_contradicted(&mut self, view: &StoreView) -> Result<bool, ArchiveError> {
+    fn is_contradicted(&mut self, store: &Store) -> Result<bool, ArchiveError> {
+        let certificates = self.unrecorded.take_uncompared(self.follower.last_read());
+        if certificates.is_empty() && self.uncompared_head.is_none() {
+            return Ok(false);
+        }
+        let view = &store.view();
         if let Some(head) = self.uncompared_head
             && let Some(root) = query::tree_root(view, head.tree_size)?
         {
@@ -17,12 +22,10 @@ impl EpochSession {
                 return Ok(true);
             }
         }
-        let read = self.unrecorded.range_mut(..=self.follower.last_read());
-        for (ordinal, one) in read.filter(|(_, one)| !one.is_compared) {
-            one.is_compared = true;
-            let own = self.follower.uncertified(*ordinal).and_then(|closing| closing.request.as_ref());
-            if own.is_none_or(|own| own.value.statement() != one.certificate.statement())
-                && let Ok(certified) = Statement::parse(one.certificate.statement())
+        for (ordinal, certificate) in certificates {
+            let own = self.follower.uncertified(ordinal).and_then(|closing| closing.request.as_ref());
+            if own.is_none_or(|own| own.value.statement() != certificate.statement())
+                && let Ok(certified) = Statement::parse(certificate.statement())
                 && query::is_contradicted(view, self.scope.incarnation, &certified)?
             {
                 return Ok(true);
@@ -30,17 +33,12 @@ impl EpochSession {
         }
         Ok(false)
     }
-
-    fn has_uncompared(&self) -> bool {
-        let read = self.follower.last_read();
-        self.uncompared_head.is_some() || self.unrecorded.range(..=read).any(|(_, one)| !one.is_compared)
-    }
 }
 
 impl ValidatorLoop {
     pub(super) fn compare_history(&mut self) -> Result<(), ArchiveError> {
-        if let Some(session) = self.session.as_mut().filter(|session| session.has_uncompared())
-            && session.is_contradicted(&self.context.store.view())?
+        if let Some(session) = &mut self.session
+            && session.is_contradicted(&self.context.store)?
         {
             self.fall_silent();
         }
