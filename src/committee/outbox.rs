@@ -28,6 +28,8 @@ const PAUSE: Duration = Duration::from_millis(100);
 struct WaitingMessages {
     messages: VecDeque<Bytes>,
     bytes: usize,
+    /// The last message that the stream has taken, until it asks for the next one.
+    in_transit: Option<Bytes>,
 }
 
 #[derive(Debug, Default)]
@@ -37,9 +39,13 @@ struct OutboxQueue {
 }
 
 impl OutboxQueue {
-    /// Adds a message. Returns how many older messages were dropped to make room.
+    /// Adds a message, unless it repeats one that has not left yet. Returns how many older messages were dropped to make
+    /// room.
     fn push(&self, message: Bytes) -> u64 {
         let mut waiting = self.waiting.lock();
+        if waiting.in_transit.as_ref() == Some(&message) || waiting.messages.contains(&message) {
+            return 0;
+        }
         let mut dropped = 0;
         while waiting.messages.len() >= WAITING_MAX
             || (waiting.bytes + message.len() > WAITING_BYTES_MAX && waiting.bytes > 0)
@@ -59,7 +65,8 @@ impl OutboxQueue {
 
     fn pop(&self) -> Option<Bytes> {
         let mut waiting = self.waiting.lock();
-        let message = waiting.messages.pop_front()?;
+        waiting.in_transit = waiting.messages.pop_front();
+        let message = waiting.in_transit.clone()?;
         waiting.bytes -= message.len();
         Some(message)
     }
@@ -175,10 +182,22 @@ mod tests {
         let dropped: u64 = (0..WAITING_MAX + 3).map(|n| queue.push(message(n))).sum();
         assert_eq!(dropped, 3);
         assert_eq!(queue.pop(), Some(message(3)));
-        let large = Bytes::from(vec![0; aegis_pbft::MESSAGE_BYTES_MAX]);
-        queue.push(large.clone());
-        queue.push(large.clone());
+        let large = |byte| Bytes::from(vec![byte; aegis_pbft::MESSAGE_BYTES_MAX]);
+        queue.push(large(1));
+        queue.push(large(2));
         assert_eq!(queue.waiting.lock().messages.len(), 2, "the queue exceeds its maximum size");
-        assert_eq!(queue.pop(), Some(large));
+        assert_eq!(queue.pop(), Some(large(1)));
+    }
+
+    #[test]
+    fn a_message_is_repeated_only_after_it_has_left() {
+        let (queue, message) = (OutboxQueue::default(), Bytes::from_static(b"commit"));
+        queue.push(message.clone());
+        queue.push(message.clone());
+        assert_eq!(queue.pop().as_ref(), Some(&message));
+        queue.push(message.clone());
+        assert_eq!(queue.pop(), None);
+        queue.push(message.clone());
+        assert_eq!(queue.pop(), Some(message));
     }
 }

@@ -42,7 +42,8 @@
 //! - **A checkpoint signs the note** of the transparency log. There is also a checkpoint after a
 //!   period without undecided closings.
 //! - **Each closing has its own timeout**, so a primary cannot delay one closing by deciding
-//!   others. A primary that delays many proposals in a row is replaced too.
+//!   others. A primary that delays many proposals in a row is replaced too. In a backlog, only the
+//!   timeouts of the first eight closings run.
 //! - **A validator joins a view change** to the highest view that f + 1 others have requested or
 //!   passed, not to the lowest view that one of them requests.
 //! - **Messages are repeated** at growing intervals while a validator waits for others. A validator

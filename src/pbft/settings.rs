@@ -4,6 +4,9 @@
 /// number of closings on which the validators can agree at the same time.
 pub const WINDOW: u64 = 128;
 
+/// The number of undecided closings that the primary must propose, and whose timeouts run. Later ones wait.
+pub(crate) const PIPELINE: usize = 8;
+
 /// There is a checkpoint at every multiple of this sequence number. The window contains several of them, so the
 /// validators can go on while a checkpoint becomes stable.
 pub(crate) const CHECKPOINT_INTERVAL: u64 = 32;

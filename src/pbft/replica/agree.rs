@@ -7,7 +7,7 @@ use aegis_crypto::certificate::Certificate;
 use aegis_crypto::{Digest, SeatNo};
 
 use super::slot::{ProposalState, SlotDecision, SlotProposal};
-use super::{Mode, Output, Replica, Request};
+use super::{Mode, Replica, Request};
 use crate::draft::Draft;
 use crate::effect::{ProtocolStep, ReplicaEffect, ViewChangeReason};
 use crate::evidence::Evidence;
@@ -86,17 +86,15 @@ impl Replica {
         false
     }
 
-    /// Handles a closing in the local ledger. The primary proposes a value for the closing, and the backups start to
-    /// wait for the primary's pre-prepare.
+    /// Handles a closing in the local ledger.
     pub(super) fn on_request(&mut self, request: Request) {
         let sequence = request.sequence;
         if sequence <= self.low || sequence > self.high() {
             return;
         }
-        let now = self.now;
         let slot = self.slot(sequence);
-        if slot.request.is_none() {
-            slot.requested_at = now;
+        if request.has_objection {
+            slot.deadline = None;
         }
         slot.request = Some(request);
         if let Some(proposal) = &mut slot.proposal
@@ -104,39 +102,7 @@ impl Replica {
         {
             proposal.state = ProposalState::Waiting;
         }
-        self.update_deadline(sequence);
         self.consider(sequence);
-        self.propose();
-    }
-
-    /// Starts or stops the timeout for a decision.
-    pub(super) fn update_deadline(&mut self, sequence: Sequence) {
-        let until = self.now.plus_ms(self.timeout_ms());
-        let normal = self.is_normal();
-        let Some(slot) = self.slots.get_mut(&sequence) else {
-            return;
-        };
-        let has_objection = slot.request.as_ref().is_some_and(|request| request.has_objection);
-        slot.deadline =
-            if normal && slot.is_undecided() && !has_objection { slot.deadline.or(Some(until)) } else { None };
-    }
-
-    /// As the primary, proposes a value for each closing without a proposed value.
-    pub(super) fn propose(&mut self) {
-        if !self.is_normal() || self.primary() != self.me {
-            return;
-        }
-        let (view, high) = (self.view, self.high());
-        for (sequence, slot) in self.slots.range_mut(..=high) {
-            if slot.proposing || slot.proposal.is_some() || !slot.is_undecided() {
-                continue;
-            }
-            let Some(request) = slot.request.as_ref().filter(|request| !request.has_objection) else {
-                continue;
-            };
-            slot.proposing = true;
-            self.out.push(Output::Sign(Draft::PrePrepare { view, sequence: *sequence, value: request.value.clone() }));
-        }
     }
 
     /// Handles a pre-prepare of this seat after the safety module has signed it.
@@ -181,12 +147,12 @@ impl Replica {
         let Some(slot) = self.slots.get(&sequence) else {
             return;
         };
-        let requested = slot.request.as_ref().map(|_| slot.requested_at);
+        let timed_since = slot.timed_since;
         let timeout_ms = self.timeout_ms();
         let Mode::Normal { since, slow, slow_since, .. } = &mut self.mode else {
             return;
         };
-        let delayed = requested.is_some_and(|requested| self.now.since_ms(requested.max(*since)) > timeout_ms / 4);
+        let delayed = timed_since.is_some_and(|timed| self.now.since_ms(timed.max(*since)) > timeout_ms / 4);
         if !delayed {
             (*slow, *slow_since) = (0, self.now);
             return;
@@ -403,7 +369,7 @@ impl Replica {
         let slot = self.slot(sequence);
         slot.decided = Some(SlotDecision { certificate: certificate.clone(), digest, at });
         slot.deadline = None;
-        self.progress();
+        self.progress(sequence);
         self.act(ReplicaEffect::Decided(certificate));
         self.consider(sequence);
     }

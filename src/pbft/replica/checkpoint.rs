@@ -28,7 +28,7 @@ impl Replica {
         let slot = self.slot(sequence);
         slot.recorded = Some(digest);
         slot.deadline = None;
-        self.progress();
+        self.progress(sequence);
         self.consider(sequence);
         self.execute();
     }
@@ -117,7 +117,6 @@ impl Replica {
         self.act(ReplicaEffect::Stable(stable));
         self.execute();
         self.process_early_messages();
-        self.propose();
     }
 
     /// Returns the head to compare with `theirs`, which a quorum has signed: the one that this seat signed for the same

@@ -9,6 +9,7 @@ mod agree;
 mod checkpoint;
 #[cfg(test)]
 mod model;
+mod pipeline;
 mod slot;
 #[cfg(test)]
 mod tests;
@@ -316,6 +317,7 @@ impl Replica {
             Input::Behind(seat) => self.send_new_view(seat),
             Input::Wake => {}
         }
+        self.fill_pipeline();
         self.expire();
         std::mem::take(&mut self.out)
     }

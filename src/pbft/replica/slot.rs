@@ -15,8 +15,8 @@ use crate::proof::PreparedProof;
 pub(super) struct Slot {
     /// The closing in the local ledger.
     pub(super) request: Option<Request>,
-    /// Time of the first request, to measure the delay of the primary's pre-prepare.
-    pub(super) requested_at: MonotonicTime,
+    /// Time at which the closing entered the pipeline, to measure the delay of the primary's pre-prepare.
+    pub(super) timed_since: Option<MonotonicTime>,
     /// The primary's pre-prepare in the current view.
     pub(super) proposal: Option<SlotProposal>,
     /// The first prepare of each backup in the current view.
@@ -73,6 +73,11 @@ impl Slot {
     /// Returns true if the ledger has the closing and there is no decision yet.
     pub(super) fn is_undecided(&self) -> bool {
         self.request.is_some() && self.decided_digest().is_none()
+    }
+
+    /// Returns true if the closing is undecided, and this seat has no objection to it.
+    pub(super) fn awaits_decision(&self) -> bool {
+        self.decided_digest().is_none() && self.request.as_ref().is_some_and(|request| !request.has_objection)
     }
 
     /// Drops the state of a view that ends. Prepared and committed values are kept.

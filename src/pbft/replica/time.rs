@@ -57,11 +57,16 @@ impl Replica {
     }
 
     /// Resets the timeout and the repetition interval after a decision, or after the ledger has recorded a certificate.
-    /// A repetition that is already due is not postponed, because it may be about another sequence number.
-    pub(super) fn progress(&mut self) {
-        self.fruitless_changes = 0;
+    /// A timeout that a backlog has lengthened stays until the backlog is gone. A repetition is postponed only if no
+    /// earlier closing waits, whose messages may be lost.
+    pub(super) fn progress(&mut self, sequence: Sequence) {
+        if !self.has_backlog() {
+            self.fruitless_changes = 0;
+        }
         let soon = self.now.plus_ms(self.settings.resend_ms);
-        self.resending = Resending { at: self.resending.at.map(|at| at.min(soon)), doublings: 0 };
+        let is_postponed = self.has_backlog() && !self.awaits_earlier_decision(sequence);
+        let at = self.resending.at.map(|at| if is_postponed { soon } else { at.min(soon) });
+        self.resending = Resending { at, doublings: 0 };
     }
 
     /// Time of the extra checkpoint between the regular ones. It follows some time after the last recorded certificate,
@@ -103,10 +108,9 @@ impl Replica {
         let (me, now, pause) = (self.me, self.now, self.settings.resend_ms);
         let mut messages = Vec::new();
         if self.is_normal() {
-            let open = self
-                .slots
-                .values()
-                .filter(|slot| slot.decided_digest().is_none() && now.since_ms(slot.requested_at) >= pause);
+            let open = self.slots.values().filter(|slot| {
+                slot.decided_digest().is_none() && slot.timed_since.is_none_or(|at| now.since_ms(at) >= pause)
+            });
             let mut resent = 0_usize;
             for slot in open {
                 let before = messages.len();

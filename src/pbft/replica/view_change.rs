@@ -118,11 +118,9 @@ impl Replica {
         self.adopt_proposals(message);
         let sequences: Vec<Sequence> = self.slots.keys().copied().collect();
         for sequence in sequences {
-            self.update_deadline(sequence);
             self.consider(sequence);
         }
         self.process_early_messages();
-        self.propose();
     }
 
     /// Takes over the pre-prepares of the new view. This seat accepts them even if it objects to a closing.

@@ -107,6 +107,32 @@ fn links_of_one_megabit() {
     works_with_and_without_a_node(Slowness::Bandwidth);
 }
 
+fn certifies_votes_that_end_together(cluster: &mut Cluster, count: usize) {
+    let proposals = Vec::from_iter((0..count).map(|_| cluster.propose(1, "Roof").proposal));
+    cluster.slow_down(Slowness::Bandwidth);
+    cluster.skip(minutes(60));
+    for proposal in &proposals {
+        cluster.certified(1, proposal);
+    }
+    cluster.decide(2, "Cellar");
+    for node in cluster.ids() {
+        assert!(!cluster.has_logged(node, "complains about its leader"), "node {node}");
+    }
+}
+
+#[test]
+fn seven_seats_certify_votes_that_end_together_on_links_of_one_megabit() {
+    certifies_votes_that_end_together(&mut begun(Cluster::init(1, 7, "--committee --nodes 7")), 40);
+}
+
+#[test]
+fn four_seats_certify_votes_that_end_together_on_links_of_one_megabit() {
+    let cluster = &mut begun(Cluster::with_committee());
+    let before = term(cluster, 1);
+    certifies_votes_that_end_together(cluster, 200);
+    assert_eq!(term(cluster, 1), before);
+}
+
 #[test]
 fn syncs_of_500_ms() {
     works_with_and_without_a_node(Slowness::Disks);
