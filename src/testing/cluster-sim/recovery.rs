@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use crate::cluster::{Cluster, OPERATOR, proposal};
 use crate::invariants::{CLOCK_ERROR_MAX_MS, Invariant};
+use crate::replacement::Replacement;
 use crate::world::Exit;
 
 const WRITES_WITHIN: Duration = Duration::from_secs(10);
@@ -83,6 +84,21 @@ pub(crate) fn takes_writes(cluster: &mut Cluster) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+/// Replaces the nodes whose history has forked, if the doctor says that the others can go on. Returns false otherwise.
+pub(crate) fn replace_forked_nodes(cluster: &mut Cluster) -> bool {
+    let report = cluster.doctor().to_string();
+    let forked =
+        Vec::from_iter(cluster.running().into_iter().filter(|id| report.contains(&format!("stop node-{id},"))));
+    if forked.is_empty() || !report.contains("the other nodes can go on") {
+        return false;
+    }
+    for node in forked {
+        cluster.kill(node);
+        Replacement::prepare(cluster, node).finish(cluster);
+    }
+    true
 }
 
 /// Runs the restore that the doctor prints. If that asks, chooses by the printed lines: most seats, most nodes, most closings.

@@ -47,7 +47,7 @@ impl Replacement {
             Stage::NotBegun => {
                 match cluster.world.random.below(3) {
                     // A lost node would be a second fault beside the liar.
-                    _ if cluster.unscripted.is_some() => {}
+                    _ if cluster.unscripted.is_some() || !cluster.runs(old) => {}
                     0 => cluster.kill(old),
                     1 => cluster.set_disk(old, Disk::Failing),
                     _ => {}

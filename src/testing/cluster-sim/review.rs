@@ -60,9 +60,9 @@ impl Review<'_> {
             Err(why) if !cluster.invariants.trusts_raft() => {
                 cluster.note(OPERATOR, format_args!("* the liar has stopped the cluster: {why}"));
                 self.await_clients(cluster);
-                let said = recovery::restore_after_liar(cluster).stdout;
-                named = Some(said);
-
+                if !recovery::replace_forked_nodes(cluster) {
+                    named = Some(recovery::restore_after_liar(cluster).stdout);
+                }
                 if let Some(rotation) = &mut self.rotation {
                     let via = cluster.honest()[0];
                     rotation.resume(cluster, via);
