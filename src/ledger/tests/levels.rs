@@ -86,6 +86,11 @@ fn released_histories_of_level_9_produce_the_same_bytes() {
     assert_same_bytes(recorded_histories("0.7.0", &[9]));
 }
 
+#[test]
+fn released_histories_of_level_10_produce_the_same_bytes() {
+    assert_same_bytes(recorded_histories("0.8.0", &[10]));
+}
+
 /// Before the level rises, everything is the same as if it never rose. Afterwards replicas agree however they replay
 /// the log: at once, in batches, with restarts, or from a snapshot.
 #[test]

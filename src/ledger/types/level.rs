@@ -293,7 +293,7 @@ levels! {
         /// A meeting can put an item again if too few have voted on it.
         pub(crate) repeats_items_without_quorum;
     }
-    Ten = 10, None, {
+    Ten = 10, Some("0.8.0"), {
         /// A signed proposal with options must say what a tie means. Before, the order of the ids decided if it did not.
         pub requires_rule_for_ties;
         /// Abstentions oppose the options of a secret vote by `approval`, and those of a meeting that lack "none of these".
