@@ -14,7 +14,7 @@ use aegis_ledger::Ordinal;
 const TURN: Duration = Duration::from_millis(150);
 /// The pause after a submission has failed.
 const RETRY_AFTER: Duration = Duration::from_millis(500);
-/// The most submissions in progress for the seat with turn 0. Every other seat has one.
+/// The seat with turn 0 submits up to this many certificates at a time. Every other seat submits one at a time.
 const SUBMISSIONS_MAX: usize = 16;
 
 struct Waiting<C> {
@@ -23,7 +23,6 @@ struct Waiting<C> {
     is_compared: bool,
 }
 
-/// How a submission has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SubmissionEnd {
     /// The ledger has recorded or rejected the certificate.
@@ -55,7 +54,7 @@ impl<C: Clone> UnrecordedCertificates<C> {
         self.unsubmitted.insert(ordinal);
     }
 
-    /// A copy that is still on its way goes on counting as a submission in progress.
+    /// Forgets a certificate that the ledger has recorded. This seat's submission of it counts until it ends.
     pub(crate) fn remove(&mut self, ordinal: Ordinal) {
         self.waiting.remove(&ordinal);
         self.unsubmitted.remove(&ordinal);

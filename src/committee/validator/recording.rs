@@ -23,8 +23,8 @@ impl EpochSession {
         self.unrecorded.add(ordinal, certificate, Instant::now());
     }
 
-    /// The seat on the leader's node has turn 0, since it need not forward a certificate. Without such a seat, the
-    /// primary has.
+    /// The seat on the leader's node has turn 0, since it need not forward a certificate. If that node has no
+    /// seat, the primary has turn 0.
     fn turn(&self, context: &NodeContext) -> u8 {
         let seats = self.committee.seats();
         let of_leader = context.recorder.leading_node().and_then(|leader| {

@@ -57,8 +57,8 @@ impl Replica {
     }
 
     /// Resets the timeout and the repetition interval after a decision, or after the ledger has recorded a certificate.
-    /// A timeout that a backlog has lengthened stays until the backlog is gone. A repetition is postponed only if no
-    /// earlier closing waits, whose messages may be lost.
+    /// During a backlog, the timeout keeps its length, and progress on the oldest closing postpones the next repetition.
+    /// Progress on a later closing postpones nothing, because the messages about the oldest one may be lost.
     pub(super) fn progress(&mut self, sequence: Sequence) {
         if !self.has_backlog() {
             self.fruitless_changes = 0;
