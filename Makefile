@@ -154,7 +154,7 @@ reference: deps ## Write the reference of commands, events, errors and levels in
 .PHONY: histories
 histories: deps ## Record logs of the newest level from the ledger's tests, for the release FOR=<version>
 	@[ -n "$(FOR)" ] || { echo 'usage: make histories FOR=<version>' >&2; exit 2; }
-	export AEGIS_RECORDED_LOGS=$$(mktemp -d) AEGIS_HISTORIES="$(CURDIR)/tests/data/histories/$(FOR).postcard"; \
+	export AEGIS_RECORDED_LOGS=$$(mktemp -d) AEGIS_HISTORIES="$(CURDIR)/tests/data/histories/$(FOR).postcard.zst"; \
 	trap 'rm -r "$$AEGIS_RECORDED_LOGS"' EXIT; \
 	scripts/cargo test $(DEV) --test ledger; \
 	scripts/cargo test $(DEV) --test ledger -- --ignored --nocapture write_the_histories
@@ -246,7 +246,7 @@ soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each
 .PHONY: life
 life: release ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run
 	@scripts/deps faketime iptables kill node_modules ssh xz
-	older=$$(scripts/older-binary cc88a75); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
+	older=$$(scripts/older-binary b478a41); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
 	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
 	    scripts/cargo test $(DEV) --test rest -- life:: --nocapture
 

@@ -90,26 +90,13 @@ impl<'de> Deserialize<'de> for PolicyInForce {
 pub struct PolicyList {
     /// The newest version of each policy, by name.
     pub policies: Vec<PolicyInForce>,
-    /// Only nodes of version 0.7.0 send this list. It has the policies whose `power` is `record`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub record_policies: Vec<PolicyInForce>,
-}
-
-impl FromIterator<PolicyInForce> for PolicyList {
-    fn from_iter<I: IntoIterator<Item = PolicyInForce>>(all: I) -> Self {
-        Self { policies: Vec::from_iter(all), record_policies: Vec::new() }
-    }
 }
 
 impl PolicyList {
-    pub fn all(&self) -> impl Iterator<Item = &PolicyInForce> {
-        self.policies.iter().chain(&self.record_policies)
-    }
-
     /// Returns the policy of a category: the choice of the space, or else that of the cluster.
     pub fn into_policy_of(self, category: Category, space: Option<&Space>) -> Option<Policy> {
         let chosen = space.and_then(|space| space.policies.get(&category.into()));
-        let used = self.policies.into_iter().chain(self.record_policies).find(|used| match chosen {
+        let used = self.policies.into_iter().find(|used| match chosen {
             Some(name) => used.policy.name == *name,
             None => used.categories.contains(&category.into()),
         });

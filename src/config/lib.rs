@@ -480,8 +480,8 @@ fn decoded(bytes: Vec<u8>) -> io::Result<String> {
     Ok(aegis_files::text::decode(&bytes, None)?)
 }
 
-/// The keys without a default value, and those that version 0.7.0 takes for true if they are missing.
-const ALWAYS_WRITTEN: [&str; 5] = ["id", "name", "admin_token_sha256", "open_reads", "plain_http"];
+/// The keys without a default value.
+const ALWAYS_WRITTEN: [&str; 3] = ["id", "name", "admin_token_sha256"];
 
 impl Config {
     /// Creates a configuration in which all other keys have their default values.
@@ -530,7 +530,7 @@ impl Config {
         Self::read(path, [])
     }
 
-    /// Returns the text of a configuration file. It leaves out most keys that have their default values.
+    /// Returns the text of a configuration file. It leaves out the keys that have their default values.
     pub fn to_toml(&self) -> Result<String, toml::ser::Error> {
         let defaults = Self::new(self.node.clone(), self.cluster.admin_token_sha256);
         let defaults = Table::try_from(defaults)?;

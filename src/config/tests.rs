@@ -93,12 +93,8 @@ fn every_key_of_the_example_is_explained() {
 /// A configuration that was written for the newest release means the same with this one.
 #[test]
 fn the_examples_show_the_defaults() {
-    let (least, newest) = (parse(LEAST, &[]).unwrap(), parse(EXAMPLE, &[]).unwrap().api);
-    assert_eq!(
-        (newest.plain_http, newest.open_reads, newest.refusals_per_minute),
-        (false, false, least.api.refusals_per_minute)
-    );
-    for example in [include_str!("../../tests/data/released/cc88a75/node.example.toml"), EXAMPLE] {
+    let least = parse(LEAST, &[]).unwrap();
+    for example in [include_str!("../../tests/data/released/b478a41/node.example.toml"), EXAMPLE] {
         let example = parse(example, &[]).unwrap();
         assert_eq!(example.cluster.genesis, least.cluster.genesis);
         assert!(example.is_founder() && !least.is_founder());
@@ -109,10 +105,6 @@ fn the_examples_show_the_defaults() {
             key: None,
             reads_per_minute: None,
             writes_per_minute: None,
-            // The released example has other values for these.
-            plain_http: false,
-            open_reads: false,
-            refusals_per_minute: least.api.refusals_per_minute,
             ..example.api
         };
         assert_eq!(api, least.api);
@@ -378,8 +370,6 @@ witness = true
 
 [api]
 listen = \"10.0.0.2:8003\"
-plain_http = false
-open_reads = false
 
 [committee]
 trial_keys = [\"1.pem\", \"2.pem\"]

@@ -87,11 +87,10 @@ unset = rendered("--set", "image=aegis:1,podSecurityContext=null")["StatefulSet/
 assert "runAsUser" not in unset["spec"]["template"]["spec"]["securityContext"]
 assert not [it for it in (CONFIG / "helm").rglob("*") if it.is_symlink()], "a copy of the chart would lack these"
 
-released = Path("tests/data/released/cc88a75/helm-values.yaml")
+released = Path("tests/data/released/b478a41/helm-values.yaml")
 gone = value_paths(json.loads(released.with_suffix(".schema.json").read_text())) - known
 assert not gone, gone
-without_seats = rendered("--set", "image=aegis:1,committee=false")
-assert rendered("--values", str(released), "--set", "image=aegis:1") == without_seats
+assert rendered("--values", str(released), "--set", "image=aegis:1") == rendered("--set", "image=aegis:1")
 for value, pods, options in (("null", 3, "--nodes 3 --witnesses 0"), ("false", 3, "--nodes 3 --no-committee"),
                              ("true", 4, "--nodes 3 --witnesses 1")):
     chosen = ("--set", f"image=aegis:1,committee={value}")

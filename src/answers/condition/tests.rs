@@ -41,7 +41,7 @@ fn a_cause_comes_before_all_that_it_explains() {
 
 #[test]
 fn the_codes_in_the_manual_of_the_newest_release_stay() {
-    for code in include_str!("../../../tests/data/released/cc88a75/conditions.txt").lines() {
+    for code in include_str!("../../../tests/data/released/b478a41/conditions.txt").lines() {
         assert!(Condition::ALL.iter().any(|it| it.code() == code), "{code}");
     }
 }

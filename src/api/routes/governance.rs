@@ -29,7 +29,8 @@ use crate::service::clock;
 pub(crate) async fn policies(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let policies = query::policies(&*view.archive)?;
-    let list: PolicyList = policies.iter().map(|(record, categories)| PolicyInForce::new(record, categories)).collect();
+    let policies = policies.iter().map(|(record, categories)| PolicyInForce::new(record, categories));
+    let list = PolicyList { policies: policies.collect() };
     Ok(Reply::json(&list).at(view.index))
 }
 

@@ -42,7 +42,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &PolicyCommand) -> R
         PolicyCommand::Tiers => tiers::list(context, &client).await,
         PolicyCommand::List => {
             let answer = client.policies().await?;
-            let policies: Vec<_> = answer.all().map(rules_by_name).collect();
+            let policies: Vec<_> = answer.policies.iter().map(rules_by_name).collect();
             context.console.show_answer(&answer.raw, list(&policies))
         }
         PolicyCommand::Show { name } => {

@@ -28,7 +28,7 @@ fn find<'c>(aegis: &'c Command, words: &[OsString]) -> Option<&'c Command> {
 
 #[test]
 fn every_released_command_has_its_options_and_their_values() {
-    let completions = fs::read_to_string("../../tests/data/released/cc88a75/cli.fish").unwrap();
+    let completions = fs::read_to_string("../../tests/data/released/b478a41/cli.fish").unwrap();
     let mut released = BTreeMap::<String, BTreeSet<String>>::new();
     for entry in completions::commands(&completions) {
         let (command, option) = entry.split_at(format!(" {entry}").find(" -").unwrap_or(entry.len()));
@@ -62,11 +62,7 @@ fn every_released_command_has_its_options_and_their_values() {
             gone.extend((!is_kept).then(|| format!("{name} {option}")));
         }
     }
-    // These had no effect, and the changelog lists them.
-    let signers = ["administrator-key", "agent", "key", "registrar-key"];
-    let of_lists = ["delegation list", "erasure list", "policy tiers"]
-        .map(|list| signers.map(|it| format!("{list} --{it} VALUE")));
-    assert_eq!(gone, [of_lists.as_flattened(), &["vote --again".to_owned()]].concat());
+    assert_eq!(gone, [""; 0]);
 }
 
 #[test]
@@ -116,7 +112,7 @@ fn a_removed_name_is_an_unknown_command() {
     }
 }
 
-/// The commands of 0.7.0 run this on the machines of upgraded nodes.
+/// `--through` runs this on the nodes' machines.
 #[test]
 fn the_command_that_machines_allow_keeps_its_name() {
     assert_eq!(meaning("folder state"), meaning("cluster folder state"));

@@ -53,7 +53,7 @@ impl ListedCategories {
             console.warn(format_args!("cannot tell which categories use the policy {name}: {error}"));
         });
         let policies = policies.ok()?;
-        let used = policies.all().filter(|it| it.policy.name == *name).flat_map(|it| &it.categories);
+        let used = policies.policies.iter().filter(|it| it.policy.name == *name).flat_map(|it| &it.categories);
         let used = Vec::from_iter(used.map(ToString::to_string));
         for category in self.categories.iter().map(|it| it.as_str()).filter(|it| !used.iter().any(|used| used == it)) {
             let remedy = remedy(category);

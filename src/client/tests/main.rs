@@ -36,5 +36,5 @@ mod restored;
 // The program names many items without using them, and never changes, so it cannot follow new lints.
 #[rustfmt::skip]
 #[allow(unused, clippy::print_stdout, clippy::all)]
-#[path = "../../../tests/data/released/cc88a75/program.rs"]
+#[path = "../../../tests/data/released/b478a41/program.rs"]
 mod program;

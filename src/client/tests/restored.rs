@@ -6,10 +6,10 @@ use aegis_client::answers::spaces::Space;
 use aegis_client::answers::votes::OpenVote;
 use aegis_client::crypto::Digest;
 use aegis_client::ledger::{LedgerTime, Quota, Refusal, SpaceRecord, Table};
+use aegis_testkit::released;
 use aegis_verify::{BundleFile, Checks, Pin, last_ballot};
 
 const BUNDLE: &str = include_str!("../../../tests/data/released/f2c475c/approved.bundle");
-const PROPOSAL: &str = include_str!("../../../tests/data/released/f2c475c/answers/proposals_prop_1.json");
 
 const _: () = assert!(Table::Answers.is_in_all_versions() && !Table::Meetings.is_in_all_versions());
 
@@ -34,7 +34,8 @@ fn the_last_ballot_of_a_voter_is_found_only_among_the_certified_ballots() {
 
 #[test]
 fn a_vote_does_not_depend_on_an_agent_with_a_delegate() {
-    let mut open = OpenVote::without_reader(serde_json::from_str(PROPOSAL).unwrap());
+    let proposal = &released::answers(released::NEWEST)["proposals_prop_1.json"];
+    let mut open = OpenVote::without_reader(serde_json::from_str(proposal).unwrap());
     assert!(open.depends_on_agent());
     open.delegate = Some("ben".parse().unwrap());
     assert!(open.awaits_agent() && !open.depends_on_agent());

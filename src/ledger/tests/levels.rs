@@ -14,7 +14,8 @@ use crate::recorded::{ReleasedHistory, decoded};
 use crate::replay::*;
 
 fn file_of(release: &str) -> Vec<u8> {
-    std::fs::read(format!("../../tests/data/histories/{release}.postcard")).unwrap()
+    let file = std::fs::File::open(format!("../../tests/data/histories/{release}.postcard.zst")).unwrap();
+    zstd::decode_all(file).unwrap()
 }
 
 /// Reads the histories of a release that stored the size of the committee in place of a genesis document.

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 use std::fs::{self, File};
-use std::io::Write as _;
 
 use aegis_ledger::*;
 use aegis_testkit::{EncodedLog, Log, RecordedLog, folder_of_recorded_logs, raising};
@@ -13,6 +12,7 @@ use crate::replay::{ReplayInterruption, ReplayResult, replay_observed};
 
 /// Some tests play thousands of similar logs. This many bytes of them are enough.
 const BYTES_PER_TEST_MAX: usize = 3_000_000;
+const ZSTD_LEVEL: i32 = 19;
 
 /// A history that a released version has played.
 #[derive(Serialize, Deserialize)]
@@ -140,6 +140,6 @@ fn write_the_histories() {
     let histories = select(candidates);
     assert!(!histories.is_empty(), "no test has reached the newest level");
     // The histories of a release never change, so an existing file is an error.
-    let mut file = File::create_new(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    file.write_all(&postcard::to_vec(&histories).unwrap()).unwrap();
+    let file = File::create_new(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
+    zstd::stream::copy_encode(&postcard::to_vec(&histories).unwrap()[..], file, ZSTD_LEVEL).unwrap();
 }

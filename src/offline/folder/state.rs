@@ -44,7 +44,7 @@ pub struct PresentNode {
     pub api_listen: SocketAddr,
     pub peers_listen: SocketAddr,
     pub last_restore: u64,
-    /// The commands of 0.7.0 require this field.
+    /// The commands of 0.8.0 require this field.
     pub level_max: u32,
     pub settings: Settings,
     pub admin_token_check: u16,

@@ -1,4 +1,4 @@
-//! Searches files for a text, also where they are compressed with zstd.
+//! Finds the project's files, and searches files for a text, also where they are compressed with zstd.
 
 use std::fs;
 use std::io::{self, ErrorKind, Read as _};
@@ -8,6 +8,13 @@ use memchr::memmem;
 
 const ZSTD_MAGIC: [u8; 4] = [0x28, 0xb5, 0x2f, 0xfd];
 const ATTEMPTS: usize = 100;
+
+/// Returns a file of the project. A test runs in the folder of its crate, but may have been compiled in another copy of the
+/// project.
+pub fn project(path: &str) -> PathBuf {
+    let folder = std::env::current_dir().unwrap();
+    folder.ancestors().find(|it| it.join("Cargo.lock").exists()).unwrap().join(path)
+}
 
 /// Returns the paths of the files at or below `path` that contain a text, one on each line.
 pub fn files_with(path: &Path, text: &str) -> String {

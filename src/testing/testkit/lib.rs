@@ -11,6 +11,7 @@ mod keys;
 mod made_log;
 mod orders;
 mod recorder;
+pub mod released;
 pub mod rights;
 pub mod room;
 mod rules;

@@ -2,6 +2,8 @@
 
 use std::process::Command;
 
+use crate::files::project;
+
 /// Skips the rest of the calling function unless these tools of `scripts/deps` are installed. `make test` installs them.
 #[macro_export]
 macro_rules! needs {
@@ -14,9 +16,7 @@ macro_rules! needs {
 
 /// Fails with a text that names the missing tools.
 pub fn check(tools: &[&str]) -> Result<(), String> {
-    let folder = std::env::current_dir().unwrap();
-    let script = folder.ancestors().map(|folder| folder.join("scripts/deps")).find(|script| script.exists());
-    let output = Command::new(script.unwrap()).arg("--check").args(tools).output().unwrap();
+    let output = Command::new(project("scripts/deps")).arg("--check").args(tools).output().unwrap();
     if output.status.success() {
         Ok(())
     } else {

@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, aegis_ok};
 use crate::support::committee::certificate;
+use crate::support::released::Release;
 use crate::support::files::{project, read};
 
 fn ballot_answer(voter: u32, method: &str) -> BallotAnswer {
@@ -182,14 +183,7 @@ fn the_documentation_contains_the_rules_of_approvals() {
 
 #[test]
 fn the_documentation_is_enough_to_recount_released_bundles() {
-    let released = project("tests/data/released");
-    for release in fs::read_dir(released).unwrap() {
-        let folder = release.unwrap().path();
-        let path = |name: &str| folder.join(name).to_str().unwrap().to_owned();
-        if !folder.join("genesis.json").exists() {
-            continue;
-        }
-        let bundles = crate::support::released::bundles_in(&folder);
-        other_verifier(&path("genesis.json"), &bundles);
+    for release in Release::all() {
+        other_verifier(&release.path("genesis.json"), &release.bundles());
     }
 }

@@ -130,7 +130,7 @@ async fn every_client_gets_every_text_of_an_event() {
         assert!(answer.status().is_success(), "{document}: {}", answer.text().await.unwrap());
         sent.push(serde_json::json!([description, content]));
     }
-    for module in ["clients/js/events.js", "tests/data/released/cc88a75/js/events.js"] {
+    for module in ["clients/js/events.js", "tests/data/released/b478a41/js/events.js"] {
         let mut node = Command::new("node");
         node.args([project("tests/clients/event-texts.mjs"), project(module)]).args([&cluster.root(1), "100"]);
         let output = node.output().unwrap();

@@ -27,7 +27,7 @@ fn save(cluster: &Cluster, name: &str) {
 }
 
 fn is_closed(node: &Path) -> bool {
-    read(&node.join("node.toml")).contains("open_reads = false")
+    !aegis_config::Config::load_file(&node.join("node.toml")).unwrap().api.open_reads
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -1,22 +1,21 @@
 //! Upgrades: two versions in one cluster, under a load of signed votes.
 //!
-//! `make upgrade-test FROM=<commit>` provides the older binary. Without one, this binary is limited to level 9, which
+//! `make upgrade-test FROM=<commit>` provides the older binary. Without one, this binary is limited to level 10, which
 //! has the same effect on what the nodes write and send.
 
 use std::path::PathBuf;
 use std::process::Command;
 
 use aegis_ledger::Level;
+use aegis_testkit::released::NEWEST;
 use serde_json::{Value, json};
 
 use crate::extensions::approvals::{Gate, script};
 use crate::extensions::clients::{TOLD, run_agents};
 use crate::support::cluster::{Cluster, bin, eventually};
-use crate::support::doctor::finding;
 use crate::support::files::project;
 use crate::support::four::Four;
 use crate::support::load::{OnFailure, VoteLoad, assert_nothing_lost};
-use crate::support::released::NEWEST;
 
 /// Returns the binary of an older version, if there is one.
 pub fn older_binary() -> Option<PathBuf> {
@@ -27,7 +26,7 @@ fn start_older(cluster: &mut Cluster, id: u64) {
     match older_binary() {
         Some(binary) => cluster.start_binary(id, &binary, |_| {}),
         None => cluster.start_with(id, |command| {
-            command.env("AEGIS__CLUSTER__LEVEL", "9").env("AEGIS__CLUSTER__LEVEL_MAX", "9");
+            command.env("AEGIS__CLUSTER__LEVEL", "10").env("AEGIS__CLUSTER__LEVEL_MAX", "10");
         }),
     }
 }
@@ -56,7 +55,7 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
         start_older(&mut cluster, id);
     }
     cluster.ready().await;
-    let (before, next) = (9, 10);
+    let (before, next) = (10, 11);
     level_is(&cluster, 1, "the level of the older version", |level| level["number"] == before).await;
     cluster.attest(400).await;
     let mut ballots = Vec::new();
@@ -117,53 +116,6 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
     cluster.stop(3).await;
     start_older(&mut cluster, 3);
     assert!(!cluster.ended(3).await.success());
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "only version 0.7.0 holds a cluster at level 8; `make upgrade-test` runs it"]
-async fn a_cluster_that_is_held_at_level_8_is_upgraded_after_a_raise() {
-    let binary = older_binary().unwrap();
-    let mut cluster = Cluster::init_with_committee_by(&binary);
-    for id in cluster.ids() {
-        cluster.start_binary(id, &binary, |command| {
-            command.env("AEGIS__CLUSTER__LEVEL", "8");
-        });
-    }
-    cluster.ready().await;
-    cluster.cli_ok(&["cluster", "level", "hold"]);
-    cluster.attest(400).await;
-    let mut ballots = Vec::new();
-    for number in 1..=10 {
-        ballots.push(cluster.propose(1, &format!("Number {number}")).await);
-    }
-    let load = VoteLoad::start(&cluster, &ballots, 399, 2, OnFailure::Repeat);
-    load.reached(20).await;
-
-    // An operator who has not read the changelog is told the step.
-    cluster.lead(1).await;
-    cluster.stop(2).await;
-    cluster.start_node(2);
-    let alarm = cluster.raises(2, "level_not_served").await;
-    assert!(alarm.contains("`aegis cluster level release`"), "{alarm}");
-    assert_eq!(cluster.get_root(2, "/readyz").await.0, 503);
-    assert_eq!(cluster.get(2, "/proposals").await.1["code"], "level_not_served");
-    finding(&cluster, "level_not_served").await;
-    let backup = cluster.dir.path().join("held.aegis");
-    cluster.cli_ok(&["--endpoint", &cluster.root(2), "snapshot", "save", backup.to_str().unwrap()]);
-    for step in ["release", "raise"] {
-        cluster.cli_ok(&["--endpoint", &cluster.root(2), "cluster", "level", step]);
-    }
-    cluster.node_ready(2).await;
-
-    for id in [1, 3, 4] {
-        cluster.stop(id).await;
-        cluster.start_node(id);
-        cluster.node_ready(id).await;
-    }
-    let outcome = load.stop_after(100).await;
-    assert_nothing_lost(&cluster, 1, &outcome, &ballots).await;
-    cluster.assert_states_agree().await;
-    cluster.assert_nobody_is_convicted().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -287,10 +239,7 @@ async fn older_commands_take_part_in_a_secret_vote_at_the_newest_level() {
 #[ignore = "it needs the history of the repository; `make upgrade-test` runs it"]
 fn the_clients_of_the_newest_release_vote_wait_and_verify() {
     let copy = tempfile::tempdir().unwrap();
-    // The two `sed` commands follow the changelog's step about ties.
-    let script = r#"git archive "$0" clients tests/clients | tar -x -C "$1" && cd "$1/tests/clients" &&
-        sed -i 's/"options": /"metadata": {"aegis": {"tie": "by_id"}}, &/; s/^series = {/&"tie": "by_id", /' agents.py &&
-        sed -i "s/options: /metadata: { aegis: { tie: 'by_id' } }, &/; s/^const series = {/& tie: 'by_id',/" agents.mjs"#;
+    let script = r#"git archive "$0" clients tests/clients | tar -x -C "$1""#;
     let mut extract = Command::new("bash");
     extract.args(["-o", "pipefail", "-c", script, NEWEST]).arg(copy.path()).current_dir(project(""));
     assert!(extract.status().unwrap().success());

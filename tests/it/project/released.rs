@@ -9,29 +9,29 @@ mod fifth;
 mod levels;
 mod openapi;
 mod running;
+mod services;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use aegis_testkit::released::{self, NEWEST};
 use serde_json::Value;
 
 use crate::support::cluster::aegis_ok;
-use crate::support::released::{NEWEST, Release, bundles_in};
+use crate::support::files::project;
+use crate::support::released::Release;
 
 impl Release {
     /// The release's answers, each with its path below `/api/v1/consensus/`.
-    fn answers(&self) -> Vec<(String, Value)> {
-        let files = fs::read_dir(self.path("answers")).unwrap();
-        let names = files.map(|file| file.unwrap().file_name().into_string().unwrap());
-        names
-            .map(|name| {
-                let path = name.trim_end_matches(".json").replace('_', "/");
-                let path = path.replace("prop/", "prop_").replace("/limit/", "?limit=");
-                let path = path.replace("/outcome/approved?", "?outcome=approved&");
-                (path, self.answer(&name))
-            })
-            .collect()
+    fn answers(self) -> Vec<(String, Value)> {
+        let parse = |(name, text): (String, String)| {
+            let path = name.trim_end_matches(".json").replace('_', "/");
+            let path = path.replace("prop/", "prop_").replace("/limit/", "?limit=").replace("/space/", "?space=");
+            let path = path.replace("/outcome/approved?", "?outcome=approved&");
+            (path, serde_json::from_str(&text).unwrap())
+        };
+        released::answers(self.0).into_iter().map(parse).collect()
     }
 }
 
@@ -48,10 +48,17 @@ fn save_committee_changes(bundle: &str, folder: &Path) -> Vec<String> {
 }
 
 #[test]
+fn every_folder_belongs_to_a_release() {
+    let entries = fs::read_dir(project("tests/data/released")).unwrap();
+    let folders = entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
+    assert_eq!(BTreeSet::from_iter(folders), Release::all().map(Release::folder).collect());
+}
+
+#[test]
 fn certificates_and_bundles_of_a_release_are_valid_offline() {
     for release in Release::all() {
         let genesis = release.path("genesis.json");
-        for bundle in bundles_in(&release.0) {
+        for bundle in release.bundles() {
             aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
             // This bundle was saved with a quantum-safe proof instead of a certificate.
             if bundle.ends_with("quantum.bundle") {
@@ -69,7 +76,7 @@ fn certificates_and_bundles_of_a_release_are_valid_offline() {
 }
 
 fn api_documents() -> (Value, Value) {
-    let then = serde_json::from_str(&Release::of(NEWEST).read("openapi.json")).unwrap();
+    let then = serde_json::from_str(&Release(NEWEST).read("openapi.json")).unwrap();
     (then, serde_json::to_value(aegis_api::openapi()).unwrap())
 }
 
@@ -77,8 +84,8 @@ fn api_documents() -> (Value, Value) {
 fn clients_of_the_newest_release_find_every_route_and_field() {
     let (then, now) = api_documents();
     let mut breaks = openapi::breaks(&then, &now);
-    // The release has declared the value of a parameter as a string, although it could be a number. The changelog has the step.
-    breaks.retain(|it| !it.starts_with("Setting_String.value may be "));
+    // The nodes of the release never send this list. The changelog has the step.
+    breaks.retain(|it| !it.contains("record_policies"));
     assert_eq!(breaks, [""; 0]);
 }
 

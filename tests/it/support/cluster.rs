@@ -133,11 +133,12 @@ impl Cluster {
         cluster
     }
 
-    /// Edits a node's configuration, also one of a version that does not write this key.
+    /// Edits a node's configuration.
     pub fn set_open_reads(&self, id: u64, is_open: bool) {
         let config = self.node_dir(id).join("node.toml");
         let text = read(&config);
         let others = String::from_iter(text.split_inclusive('\n').filter(|line| !line.starts_with("open_reads")));
+        assert!(others.contains("[api]\n"), "{others}");
         std::fs::write(config, others.replace("[api]\n", &format!("[api]\nopen_reads = {is_open}\n"))).unwrap();
     }
 

@@ -3,14 +3,10 @@
 use std::fs;
 use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
-/// Returns a file of the project. The tests run in the project's folder, but may have been compiled
-/// in another copy of it.
-pub(crate) fn project(path: &str) -> PathBuf {
-    std::env::current_dir().unwrap().join(path)
-}
+pub(crate) use aegis_testkit::files::project;
 
 pub(crate) fn read(path: &str) -> String {
     fs::read_to_string(project(path)).unwrap_or_else(|error| panic!("{path}: {error}"))

@@ -5,17 +5,18 @@
 
 use std::fmt::Write as _;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use aegis_ledger::Level;
+use aegis_testkit::released::{self, COMMITS, NEWEST};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::support::clock::WrongClock;
 use crate::support::cluster::{Cluster, bin, eventually};
-use crate::support::files::project;
+use crate::support::files::files;
 
 /// The first release with secret votes and with orders to erase texts.
 pub const THIRD: &str = "9009866";
@@ -25,53 +26,45 @@ pub const FOURTH: &str = "f2c475c";
 pub const FIFTH: &str = "8fd6057";
 /// The first release with backups in one file, and in which a majority of those present is more than half.
 pub const SIXTH: &str = "bd287e7";
-/// The newest release. Only its programs must keep working.
-pub const NEWEST: &str = "cc88a75";
-const COMMITS: [&str; 7] = ["7496736", "7534562", THIRD, FOURTH, FIFTH, SIXTH, NEWEST];
+/// The first release with panels, and with safeguards for short votes.
+pub const SEVENTH: &str = "cc88a75";
+/// The first release with verdicts, parameters and continuous backups.
+pub const EIGHTH: &str = "b478a41";
 
-/// The folder with the data of a released version.
-pub struct Release(pub PathBuf);
+/// The data of a released version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Release(pub &'static str);
 
 impl Release {
-    pub fn all() -> Vec<Self> {
-        let folder = project("tests/data/released");
-        let entries = fs::read_dir(folder).unwrap();
-        let paths = entries.map(|entry| entry.unwrap().path());
-        let releases: Vec<_> = paths.filter(|path| path.is_dir()).map(Self).collect();
-        assert_eq!(releases.len(), COMMITS.len());
-        releases
-    }
-
-    pub fn of(commit: &str) -> Self {
-        Self(project("tests/data/released").join(commit))
+    pub fn all() -> impl Iterator<Item = Self> {
+        COMMITS.into_iter().map(Self)
     }
 
     /// The release of this commit, and all later ones.
-    pub fn since(commit: &str) -> impl Iterator<Item = Self> {
-        let all = Self::all().into_iter();
-        all.filter(move |release| release.is_at_least(commit))
-    }
-
-    pub fn is(&self, commit: &str) -> bool {
-        self.0.ends_with(commit)
+    pub fn since(commit: &'static str) -> impl Iterator<Item = Self> {
+        assert!(COMMITS.contains(&commit));
+        Self::all().skip_while(move |release| release.0 != commit)
     }
 
     /// Returns true if this is the release of that commit, or a later one.
-    pub fn is_at_least(&self, commit: &str) -> bool {
-        let mut later = COMMITS.iter().skip_while(|earlier| **earlier != commit);
-        later.any(|commit| self.is(commit))
+    pub fn is_at_least(self, commit: &'static str) -> bool {
+        Self::since(commit).any(|release| release == self)
     }
 
-    pub fn path(&self, name: &str) -> String {
-        self.0.join(name).to_str().unwrap().to_owned()
+    pub fn folder(self) -> PathBuf {
+        released::folder(self.0)
     }
 
-    pub fn read(&self, name: &str) -> String {
+    pub fn path(self, name: &str) -> String {
+        self.folder().join(name).to_str().unwrap().to_owned()
+    }
+
+    pub fn read(self, name: &str) -> String {
         fs::read_to_string(self.path(name)).unwrap()
     }
 
     /// Unpacks these files of an archive, or all if none are named.
-    pub fn unpack(&self, archive: &str, files: &[&str]) -> TempDir {
+    pub fn unpack(self, archive: &str, files: &[&str]) -> TempDir {
         let folder = TempDir::new().unwrap();
         let mut tar = Command::new("tar");
         tar.args(["--no-same-owner", "-xJf", &self.path(archive), "-C"]);
@@ -79,18 +72,16 @@ impl Release {
         folder
     }
 
-    pub fn answer(&self, file: &str) -> Value {
-        serde_json::from_str(&self.read(&format!("answers/{file}"))).unwrap()
+    pub fn answer(self, file: &str) -> Value {
+        serde_json::from_str(&released::answers(self.0)[file]).unwrap()
     }
-}
 
-/// Returns the paths of the bundles in the folder of a release.
-pub fn bundles_in(folder: &Path) -> Vec<String> {
-    let paths = fs::read_dir(folder).unwrap();
-    let paths = paths.map(|entry| entry.unwrap().path().to_str().unwrap().to_owned());
-    let bundles: Vec<_> = paths.filter(|path| path.ends_with(".bundle")).collect();
-    assert!(bundles.len() >= 2, "{bundles:?}");
-    bundles
+    /// Returns the paths of the release's bundles.
+    pub fn bundles(self) -> Vec<String> {
+        let bundles = files(&self.folder(), "*.bundle");
+        assert!(bundles.len() >= 2, "{bundles:?}");
+        bundles
+    }
 }
 
 /// The cluster of a release.
@@ -127,7 +118,7 @@ impl ReleasedCluster {
 
     /// Unpacks the four nodes of the newest release, without starting them.
     pub fn newest() -> Self {
-        Self::stopped(Release::of(NEWEST))
+        Self::stopped(Release(NEWEST))
     }
 
     /// Starts the four nodes from their data folders.
@@ -170,16 +161,21 @@ impl ReleasedCluster {
     }
 
     pub async fn raise_to_the_newest_level(&self) {
-        let is_newest = |status: &Value| status["level"]["number"] == Level::LATEST.number();
-        let status = eventually("all nodes know the newest level", async || {
-            let status = self.cluster.status(1).await?;
-            (is_newest(&status) || status["level"]["rises_in_s"].is_u64()).then_some(status)
-        })
-        .await;
-        if !is_newest(&status) {
+        loop {
+            let level = eventually("all nodes know the next level", async || {
+                let level = self.cluster.status(1).await?["level"].take();
+                (level["number"] == Level::LATEST.number() || level["rises_in_s"].is_u64()).then_some(level)
+            })
+            .await;
+            if level["number"] == Level::LATEST.number() {
+                return;
+            }
             self.run(&["cluster", "level", "raise"]);
+            eventually("the level has risen", async || {
+                self.cluster.status(1).await.filter(|status| status["level"]["number"] != level["number"])
+            })
+            .await;
         }
-        eventually("the cluster is at the newest level", async || self.cluster.status(1).await.filter(is_newest)).await;
     }
 }
 
@@ -202,6 +198,7 @@ fn move_to_free_addresses(cluster: &Cluster) {
             let node = part.as_bytes()[3] - b'0' + 1;
             write!(moved, "{}:800{}", cluster.ip(node.into()), &part[4..]).unwrap();
         }
-        fs::write(file, moved.replace("[api]\n", "[api]\nopen_reads = true\n")).unwrap();
+        fs::write(file, moved).unwrap();
+        cluster.set_open_reads(id, true);
     }
 }

@@ -1,13 +1,13 @@
 //! A node that serves whatever a test wants, in small pages.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, LazyLock, Mutex, MutexGuard};
 
 use aegis_answers::bundle::Bundle;
 use aegis_answers::{BASE, Time};
 use aegis_crypto::{Certificate, Digest};
 use aegis_ledger::{Genesis, Statement};
-use aegis_testkit::MadeLog;
+use aegis_testkit::{MadeLog, released};
 use axum::Router;
 use axum::response::{IntoResponse as _, Response};
 use http::{StatusCode, Uri};
@@ -17,7 +17,7 @@ use tokio::net::TcpListener;
 use crate::problem::problem;
 
 const PAGE_ITEMS: usize = 3;
-const STATUS: &str = include_str!("../../../../tests/data/released/9009866/answers/status.json");
+static STATUS: LazyLock<String> = LazyLock::new(|| released::answers("9009866").remove("status.json").unwrap());
 
 pub(super) type AnswerDamage = Box<dyn FnMut(&mut Vec<u8>) + Send>;
 
@@ -133,7 +133,7 @@ impl NodeContent {
         Ok(match path.split('/').skip(1).collect::<Vec<_>>()[..] {
             _ if self.needs_token => return Err((StatusCode::UNAUTHORIZED, "unauthenticated")),
             ["status"] => {
-                let mut status: Value = serde_json::from_str(STATUS).unwrap();
+                let mut status: Value = serde_json::from_str(&STATUS).unwrap();
                 status["cluster_id"] = json!(cluster);
                 status["applied_index"] = json!(1 << 20);
                 status.to_string()

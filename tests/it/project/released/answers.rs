@@ -91,6 +91,7 @@ pub const TIME: &[AllowedChange] = &[
         &[
             "status/alarms",
             "status/applied_index",
+            "status/backup/saved_at",
             "status/committed_index",
             "status/free_bytes",
             "status/last_index",
@@ -159,6 +160,15 @@ pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
     (AllowedDifference::To(|now| *now == json!([2, 3, 4])), &["status/removed_members"]),
     // The second signer loses its key too.
     (AllowedDifference::To(Value::is_null), &["signers/jump/joint_key", "signers/jump/public_key"]),
+];
+
+/// The fields that a restore also changes in the data of the eighth release, and of later ones.
+pub const RESTORE_OF_EIGHTH: &[AllowedChange] = &[
+    (AllowedDifference::To(|now| now != 0 && now != "0"), &["parameters/**/incarnation", "verdicts/incarnation"]),
+    // This appeal window begins again.
+    (AllowedDifference::To(Value::is_string), &["proposals/prop_62/results/final_at"]),
+    // The new node has no backup yet.
+    (AllowedDifference::Gone, &["status/backup"]),
 ];
 
 /// From level 3 on, the ledger deletes the removed guests of a removed host. The data of level 2 has two.

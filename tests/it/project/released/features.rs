@@ -22,7 +22,7 @@ fn parse(text: &str) -> Value {
 }
 
 /// Verifies a token with the key that the signer had in the release, and returns its claims.
-fn verified_claims(release: &Release, token: &str) -> Value {
+fn verified_claims(release: Release, token: &str) -> Value {
     let key = &parse(&release.read("signer.jwk"))["keys"][0];
     let key = json!({"kty": key["kty"], "crv": key["crv"], "x": key["x"]});
     let key = PublicKey::from(serde_json::from_value::<Jwk>(key).unwrap());
@@ -88,7 +88,7 @@ impl ReleasedCluster {
         for approver in ["ben", "cyd"] {
             self.run_as(approver, &["approvals", "approve", &request, "--yes"]);
         }
-        assert_eq!(verified_claims(&self.release, &token(&request))["action"], action);
+        assert_eq!(verified_claims(self.release, &token(&request))["action"], action);
         request
     }
 
@@ -154,7 +154,7 @@ fn released_elections_and_larger_majorities_keep_their_results() {
 #[test]
 fn a_released_token_is_valid_with_the_key_of_its_signer() {
     for release in Release::since(FOURTH) {
-        let claims = verified_claims(&release, &release.read("signer.jwt"));
+        let claims = verified_claims(release, &release.read("signer.jwt"));
         assert_eq!(claims["sub"], SIGNED_REQUEST);
     }
 }

@@ -9,18 +9,18 @@ use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 use crate::support::cluster::{aegis_ok, bin, eventually};
-use crate::support::released::{FIFTH, Release, ReleasedCluster, SIXTH};
+use crate::support::released::{EIGHTH, FIFTH, Release, ReleasedCluster, SIXTH};
 
 fn days(count: i64) -> SignedDuration {
     SignedDuration::from_hours(count * 24)
 }
 
 impl Release {
-    fn club_member(&self, name: &str) -> String {
+    fn club_member(self, name: &str) -> String {
         format!("{}.{name}", self.answer("spaces_club.json")["id"].as_str().unwrap())
     }
 
-    fn meeting_of(&self, proposal: &str) -> String {
+    fn meeting_of(self, proposal: &str) -> String {
         let document = self.answer(&format!("proposals_{proposal}_document.json"));
         document["metadata"]["aegis"]["meeting"].as_str().unwrap().to_owned()
     }
@@ -54,7 +54,7 @@ impl ReleasedCluster {
     fn read_through_the_proxy(&self) {
         let mut proxy = self
             .command(&["mcp", "proxy", "--policy", "proxy.toml", "--allow-public"])
-            .current_dir(&self.release.0)
+            .current_dir(self.release.folder())
             .env("AEGIS_AGENT", "guest")
             .env("AEGIS_KEY_FILE", self.cluster.data().join("keys/guest.pem"))
             .env("AEGIS_GENESIS", "genesis.json")
@@ -163,7 +163,7 @@ fn the_tools_in_a_released_policy_keep_their_digests() {
         let printed = Command::new(bin())
             .args(["mcp", "proxy", "--print-policy", "--of", "ben", "--"])
             .args(["jq", "--unbuffered", "-c", "-f", "proxy-server.jq"])
-            .current_dir(&release.0)
+            .current_dir(release.folder())
             .output()
             .unwrap();
         let mut now: toml::Table = toml::from_slice(&printed.stdout).unwrap();
@@ -190,7 +190,8 @@ fn nodes_that_are_created_from_a_released_backup_get_its_settings() {
     aegis_testkit::needs!("xz");
     for release in Release::since(FIFTH) {
         let folder = release.unpack("nodes.tar.xz", &["c/operator"]);
-        let (snapshot, operator) = (release.path("state.snapshot"), folder.path().join("c/operator"));
+        let snapshot = release.path(if release.is_at_least(EIGHTH) { "state.aegis" } else { "state.snapshot" });
+        let operator = folder.path().join("c/operator");
         let mut restore = vec!["restore", &snapshot, "--operator", operator.to_str().unwrap()];
         restore.extend(["--host", "127.0.0.1"].repeat(4));
         aegis_ok(&restore);

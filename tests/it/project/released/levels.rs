@@ -5,7 +5,7 @@ use std::fs;
 use aegis_storage::{Store, StoreOptions};
 
 use crate::support::cluster::aegis_ok;
-use crate::support::released::{NEWEST, Release, ReleasedCluster, SIXTH};
+use crate::support::released::{Release, ReleasedCluster, SEVENTH, SIXTH};
 
 impl ReleasedCluster {
     /// A vote whose author chooses its method needs enough supporters from level 9 on.
@@ -13,7 +13,7 @@ impl ReleasedCluster {
         let propose =
             ["propose", "--quiet", "--open", "--title", "Drinks", "--method", "plurality", "--options", "tea,milk"];
         let (_, proposal) = self.cluster.get(1, &format!("/proposals/{}", self.run(&propose).trim())).await;
-        assert!(proposal["rule"]["support"].is_object(), "{}: {proposal}", self.release.0.display());
+        assert!(proposal["rule"]["support"].is_object(), "{}: {proposal}", self.release.0);
     }
 }
 
@@ -42,7 +42,7 @@ async fn a_node_with_empty_tables_replays_the_log_of_each_release() {
 
         released.cluster.kill_all();
         let store = Store::open(&released.cluster.node_dir(5).join("store"), &StoreOptions::default()).unwrap();
-        assert!(store.log_bounds().purged.is_none(), "{}: the node has got a snapshot", released.release.0.display());
+        assert!(store.log_bounds().purged.is_none(), "{}: the node has got a snapshot", released.release.0);
     }
 }
 
@@ -50,7 +50,7 @@ async fn a_node_with_empty_tables_replays_the_log_of_each_release() {
 async fn neither_a_hold_nor_a_lost_node_keeps_old_data_closed() {
     aegis_testkit::needs!("faketime", "xz");
     for release in ["7496736", SIXTH] {
-        let mut released = ReleasedCluster::stopped(Release::of(release));
+        let mut released = ReleasedCluster::stopped(Release(release));
         // The seat of node 2 lacks its newest key, so the committee needs all others.
         for id in [1, 3, 4] {
             fs::write(released.cluster.node_dir(id).join("store/mark-level-held"), "").unwrap();
@@ -72,8 +72,9 @@ async fn neither_a_hold_nor_a_lost_node_keeps_old_data_closed() {
 
 #[test]
 fn a_short_vote_without_enough_supporters_stays_without_a_quorum() {
-    let release = Release::of(NEWEST);
-    let verified =
-        aegis_ok(&["verify", "--bundle", &release.path("unbacked.bundle"), "--genesis", &release.path("genesis.json")]);
-    assert!(verified.contains("no_quorum"), "{verified}");
+    for release in Release::since(SEVENTH) {
+        let bundle = release.path("unbacked.bundle");
+        let verified = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &release.path("genesis.json")]);
+        assert!(verified.contains("no_quorum"), "{verified}");
+    }
 }

@@ -8,9 +8,9 @@ use std::path::Path;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_FIFTH, RESTORE_OF_FOURTH, TIME};
+use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_EIGHTH, RESTORE_OF_FIFTH, RESTORE_OF_FOURTH, TIME};
 use crate::support::cluster::eventually;
-use crate::support::released::{FIFTH, FOURTH, Release, ReleasedCluster, SIXTH, THIRD, output_of};
+use crate::support::released::{EIGHTH, FIFTH, FOURTH, Release, ReleasedCluster, SEVENTH, SIXTH, THIRD, output_of};
 
 /// A time after which all deadlines, schedules and orders in the data of a release have passed.
 const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
@@ -22,6 +22,21 @@ const DELETED_SHARE: &str = "4cbe3049ee43b6346f942a6df194fd75c81fb52f691c87fc2c5
 const OPEN_SHARE: &str = "b2b5dacebe3b5817b2d6876fc4a58cb3262ee4ad42254e7255861526c0953c10";
 
 impl ReleasedCluster {
+    /// Creates the files of one empty node from the operator's folder of a release, with the key of the first seat.
+    fn rebuilt(release: Release) -> Self {
+        let files = ["c/operator", "c/genesis.json", "c/ca.pem", "c/keys", "c/node-1/seat-key.pem"];
+        let released = Self::unpack(release, &files, 1);
+        let (node, old) = (released.cluster.node_dir(1), released.cluster.dir.path().join("old"));
+        fs::rename(&node, &old).unwrap();
+        let (data, host) = (released.cluster.data(), released.cluster.ip(1).to_string());
+        let rebuild = ["init", "--rebuild", "--dir", data.to_str().unwrap()];
+        let one_node = ["--nodes", "1", "--committee", "--witnesses", "0"];
+        released.run(&[&rebuild[..], &one_node, &["--host", &host]].concat());
+        fs::copy(old.join("seat-key.pem"), node.join("seat-key.pem")).unwrap();
+        released.cluster.set_open_reads(1, true);
+        released
+    }
+
     pub(super) fn run_as(&self, agent: &str, words: &[&str]) -> String {
         let name = agent.rsplit('.').next().unwrap();
         let mut command = self.command(words);
@@ -46,8 +61,9 @@ impl ReleasedCluster {
         })
         .await;
         let mut lost = Vec::new();
-        let corrected = if release.is(FIFTH) { answers::CORRECTED } else { &[] };
-        let changes = &[changes, &[corrected, answers::RAISE]].concat();
+        let corrected = if release.0 == FIFTH { answers::CORRECTED } else { &[] };
+        let raised = if release.is_at_least(SEVENTH) { &[] } else { answers::RAISE };
+        let changes = &[changes, &[corrected, raised]].concat();
         let answers = release.answers();
         assert!(answers.len() > 100, "{}", answers.len());
         for (path, mut then) in answers {
@@ -58,7 +74,7 @@ impl ReleasedCluster {
             let place = path.split('?').next().unwrap();
             lost.extend(answers::lost(place, &then, &now, changes));
         }
-        assert!(lost.is_empty(), "{}: {lost:#?}", release.0.display());
+        assert!(lost.is_empty(), "{}: {lost:#?}", release.0);
     }
 
     /// Waits until every proposal whose deadline has passed is closed and certified.
@@ -155,30 +171,21 @@ async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
     aegis_testkit::needs!("faketime", "xz");
-    let snapshots = Release::all().into_iter().map(|release| (release, "state.snapshot"));
+    let snapshots = Release::all().filter(|it| !it.is_at_least(EIGHTH)).map(|release| (release, "state.snapshot"));
     for (release, snapshot) in snapshots.chain(Release::since(SIXTH).map(|release| (release, "state.aegis"))) {
-        let files = ["c/operator", "c/genesis.json", "c/ca.pem", "c/keys", "c/node-1/seat-key.pem"];
-        let mut released = ReleasedCluster::unpack(release, &files, 1);
-        let (node, old) = (released.cluster.node_dir(1), released.cluster.dir.path().join("old"));
-        fs::rename(&node, &old).unwrap();
-        let (data, host) = (released.cluster.data(), released.cluster.ip(1).to_string());
-        let rebuild = ["init", "--rebuild", "--dir", data.to_str().unwrap()];
-        let one_node = ["--nodes", "1", "--committee", "--witnesses", "0"];
-        released.run(&[&rebuild[..], &one_node, &["--host", &host]].concat());
-        fs::copy(old.join("seat-key.pem"), node.join("seat-key.pem")).unwrap();
-        let config = node.join("node.toml");
-        fs::write(&config, fs::read_to_string(&config).unwrap().replace("open_reads = false", "open_reads = true"))
-            .unwrap();
         // The list of orders to erase texts and the drafts are beside the snapshot, so the restore reads them too.
-        let snapshot = released.release.path(snapshot);
+        let snapshot = release.path(snapshot);
+        let mut released = ReleasedCluster::rebuilt(release);
         released.run(&["snapshot", "status", &snapshot]);
         released.run(&["snapshot", "restore", &snapshot, "--to", "node-1/node.toml"]);
-        released.cluster.start_all_with(released.clock.rule());
-        released.cluster.ready().await;
+        released.start_nodes().await;
         if released.release.is_at_least(FOURTH) {
             let mut changes = vec![RESTORE_OF_FOURTH, RESTORE, TIME];
             if released.release.is_at_least(FIFTH) {
                 changes.insert(0, RESTORE_OF_FIFTH);
+            }
+            if released.release.is_at_least(EIGHTH) {
+                changes.insert(0, RESTORE_OF_EIGHTH);
             }
             released.assert_same_answers(&changes).await;
             released.continue_draft_and_shared_state();
@@ -192,7 +199,7 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_features_of_a_release_work_at_the_newest_level() {
     aegis_testkit::needs!("faketime", "xz");
-    let mut released = ReleasedCluster::start(Release::of(FOURTH)).await;
+    let mut released = ReleasedCluster::start(Release(FOURTH)).await;
     released.raise_to_the_newest_level().await;
     released.use_features_of_the_fourth_release().await;
     released.finish_secret_vote();
@@ -202,7 +209,7 @@ async fn the_features_of_a_release_work_at_the_newest_level() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_secret_vote_that_a_release_has_opened_gets_its_result_at_the_newest_level() {
     aegis_testkit::needs!("faketime", "xz");
-    let released = ReleasedCluster::start(Release::of(THIRD)).await;
+    let released = ReleasedCluster::start(Release(THIRD)).await;
     released.raise_to_the_newest_level().await;
     released.finish_secret_vote();
 }
@@ -210,7 +217,7 @@ async fn a_secret_vote_that_a_release_has_opened_gets_its_result_at_the_newest_l
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn orders_to_erase_texts_that_a_release_has_taken_are_carried_out() {
     aegis_testkit::needs!("faketime", "xz");
-    let mut released = ReleasedCluster::start(Release::of(THIRD)).await;
+    let mut released = ReleasedCluster::start(Release(THIRD)).await;
     released.carry_out_erasures().await;
 }
 
@@ -231,7 +238,7 @@ fn contains(path: &Path, bytes: &[u8]) -> bool {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_deleted_share_is_in_no_file_even_if_a_release_has_deleted_it() {
     aegis_testkit::needs!("faketime", "xz");
-    let mut released = ReleasedCluster::stopped(Release::of(THIRD));
+    let mut released = ReleasedCluster::stopped(Release(THIRD));
     let database = released.cluster.node_dir(1).join("store/db");
     let is_stored = |share: &str| contains(&database, &hex::decode(share).unwrap());
     let is_wiped = async |share: &str| {

@@ -5,7 +5,7 @@ use std::fs;
 use crate::terminal::failure::Exit;
 use crate::tests::aegis;
 
-const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/released/cc88a75");
+const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/data/released/b478a41");
 /// Each command with the file that it verifies.
 const PROOFS: [(&str, &str); 5] = [
     ("verify FILE --genesis GENESIS", "approved.certificate"),
