@@ -14,7 +14,7 @@ use tokio::net::TcpListener;
 use tower::ServiceExt as _;
 use tower_http::cors::{AllowHeaders, AllowMethods, AllowOrigin, Any, CorsLayer};
 
-use crate::compression::{compress, forbid_if_unsafe};
+use crate::compression::{compress, limit_encodings};
 use crate::edge::Edge;
 use crate::events::{self, EVENTS_PATH};
 use crate::front::Fronts;
@@ -53,7 +53,7 @@ fn handler(app: Router, shortcut: Option<VoteShortcut>) -> Box<RequestHandler> {
     Box::new(move |mut request, source, stages| match &shortcut {
         Some(shortcut) if shortcut.matches(&request) => shortcut.answer(request, source),
         _ => {
-            forbid_if_unsafe(&mut request);
+            limit_encodings(&mut request);
             request.extensions_mut().insert(source);
             if request.uri().path() == EVENTS_PATH {
                 request.extensions_mut().insert(stages.clone());

@@ -64,7 +64,7 @@ pub(crate) fn describe(leaderless: &Leaderless, now: Timestamp) -> String {
 /// Formats the time of day in UTC, with the date unless it is today.
 fn clock_time(unix_ms: u64, now: Timestamp) -> String {
     let time = i64::try_from(unix_ms).ok().and_then(|ms| Timestamp::from_millisecond(ms).ok()).unwrap_or(now);
-    let (time, now) = (time.to_zoned(TimeZone::UTC), now.to_zoned(TimeZone::UTC));
+    let (time, now) = (time.to_zoned_datetime(TimeZone::UTC), now.to_zoned_datetime(TimeZone::UTC));
     let format = if time.date() == now.date() { "%H:%M UTC" } else { "%Y-%m-%d %H:%M UTC" };
     time.strftime(format).to_string()
 }

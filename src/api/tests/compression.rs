@@ -33,6 +33,10 @@ async fn a_long_list_is_compressed_only_on_request() {
     assert!(unpacked == plain.body && packed.body.len() < plain.body.len() / 8);
 
     assert!(!is_compressed(&list().header("accept-encoding", "gzip;q=0").send().await));
+    for accepted in ["identity;q=0", "*;q=0", "br, *;q=0", "gzip;q=0, identity;q=0"] {
+        assert!(!is_compressed(&list().header("accept-encoding", accepted).send().await), "{accepted}");
+    }
+    assert!(is_compressed(&list().header("accept-encoding", "identity;q=0, GZIP").send().await));
     assert!(!is_compressed(&gzip(world.get("/proposals/prop_1/document")).await));
     for (site, expected) in [("none", true), ("same-origin", true), ("same-site", false), ("cross-site", false)] {
         let list = gzip(list().header("sec-fetch-site", site)).await;

@@ -97,7 +97,7 @@ impl RemindedVote {
 
 /// Writes a time in the notifier's time zone, and names the zone.
 pub(crate) fn local_time(time: Timestamp) -> Text {
-    Text::english_or(local(time), numeric(&time.to_zoned(TimeZone::system())))
+    Text::english_or(local(time), numeric(&time.to_zoned_datetime(TimeZone::system())))
 }
 
 /// Returns the id of the proposal on which voting has opened, if an event says so.

@@ -32,7 +32,7 @@ impl Moment {
     }
 
     fn words(self, has_year: bool) -> Text {
-        let time = self.0.to_zoned(TimeZone::UTC);
+        let time = self.0.to_zoned_datetime(TimeZone::UTC);
         let english = time.strftime(if has_year { "%A %-d %B %Y, %H:%M UTC" } else { "%A %-d %B, %H:%M UTC" });
         Text::english_or(english, aegis_explain::time::numeric(&time))
     }
@@ -40,7 +40,7 @@ impl Moment {
 
 impl ToText for Moment {
     fn to_text(&self) -> Text {
-        let year = |time: Timestamp| time.to_zoned(TimeZone::UTC).year();
+        let year = |time: Timestamp| time.to_zoned_datetime(TimeZone::UTC).year();
         let words = self.words(year(self.0) != year(Timestamp::now()));
         words.within("time", &[("datetime", &self.0.to_string())])
     }

@@ -3,7 +3,7 @@
 //! All times are counted from the first vote, so they do not drift: one month after 31 January is 28 February, and two
 //! months after 31 January is 31 March. Days and months are those of the series' time zone, or of UTC.
 
-use jiff::{Span, Timestamp, tz::TimeZone};
+use jiff_0_2::{Span, Timestamp, tz::TimeZone};
 use serde::{Deserialize, Serialize};
 
 use crate::documents::ZoneOffsets;

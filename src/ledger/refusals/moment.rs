@@ -12,7 +12,7 @@ pub(crate) fn parse_time(field: &str, text: &str) -> Result<LedgerTime, Refusal>
         let shown = text.chars().take(40).collect();
         Refusal::invalid(field, Reason::NotATime(shown))
     };
-    let timestamp: jiff::Timestamp = text.parse().map_err(|_| not_a_time())?;
+    let timestamp: jiff_0_2::Timestamp = text.parse().map_err(|_| not_a_time())?;
     u64::try_from(timestamp.as_millisecond()).map(LedgerTime).map_err(|_| not_a_time())
 }
 

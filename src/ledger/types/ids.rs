@@ -414,7 +414,7 @@ mod tests {
     }
 
     fn jiff(time: LedgerTime) -> String {
-        let time = jiff::Timestamp::from_millisecond(i64::try_from(time.0).unwrap()).unwrap();
+        let time = jiff_0_2::Timestamp::from_millisecond(i64::try_from(time.0).unwrap()).unwrap();
         format!("{time:.3}")
     }
 

@@ -4,7 +4,7 @@ use aegis_language::{Text, t};
 use jiff::civil::{Date, DateTime};
 use jiff::fmt::temporal::{Pieces, TimeZoneAnnotation, TimeZoneAnnotationKind};
 use jiff::tz::{AmbiguousOffset, TimeZone};
-use jiff::{Span, SpanRelativeTo, Timestamp, Zoned};
+use jiff::{Span, SpanRelativeTo, Timestamp, ZonedDateTime};
 
 /// Formats a time in this machine's time zone, and names the zone.
 pub fn local(time: Timestamp) -> String {
@@ -12,7 +12,7 @@ pub fn local(time: Timestamp) -> String {
 }
 
 fn in_zone(time: Timestamp, zone: &TimeZone) -> String {
-    let time = time.to_zoned(zone.clone());
+    let time = time.to_zoned_datetime(zone.clone());
     let format = if time.offset().is_zero() { "%Y-%m-%d %H:%M UTC" } else { "%Y-%m-%d %H:%M UTC%:z" };
     time.strftime(format).to_string()
 }
@@ -24,7 +24,7 @@ pub fn numeric_day(date: Date) -> Text {
 }
 
 /// Writes a time with digits, and names its zone. It needs no names of days and months.
-pub fn numeric(time: &Zoned) -> Text {
+pub fn numeric(time: &ZonedDateTime) -> Text {
     let clock = time.strftime("%H:%M %Z").to_string();
     t!("time-numeric", day = numeric_day(time.date()), clock)
 }
@@ -72,7 +72,7 @@ fn parse_moment_in(text: &str, zone: &TimeZone) -> Result<Timestamp, String> {
     let Ok(local) = text.parse::<DateTime>() else {
         return Err("write it like 2027-12-31T23:59:59Z".to_owned());
     };
-    let here = local.to_zoned(zone.clone());
+    let here = local.to_zoned_datetime(zone.clone());
     let here = here.map_or_else(|_| String::new(), |here| here.strftime("%:z").to_string());
     let written = local.strftime("%Y-%m-%dT%H:%M:%S");
     Err(format!(

@@ -71,7 +71,7 @@ pub(super) fn survey(
     }
     let machines = Vec::from_iter(sites.into_iter().zip(states));
     let old = &mut sources.old;
-    old.known_at = sources.backup.summary.last_write_at.parse::<Timestamp>().ok().map(Into::into);
+    old.known_at = sources.backup.summary.last_write_at.parse::<Timestamp>().ok().and_then(|it| it.try_into().ok());
     old.machines.extend(machines.iter().map(|(site, state)| (site.to_string(), state.authorities.clone())));
     let reports = machines.iter().filter_map(|(site, state)| {
         let PresentNode { id, settings, admin_token_check, .. } = state.node.clone()?;

@@ -258,7 +258,7 @@ fn english(words: &str) -> Text {
 }
 
 fn time(rfc3339: &str) -> Text {
-    let words = |time: Timestamp| numeric(&time.to_zoned(TimeZone::UTC));
+    let words = |time: Timestamp| numeric(&time.to_zoned_datetime(TimeZone::UTC));
     rfc3339.parse().map_or_else(|_| id(rfc3339), words)
 }
 

@@ -75,7 +75,7 @@ impl ProposalFields {
     }
 
     pub(super) fn add_time(&mut self, name: &str, time: Timestamp) {
-        let local = time.to_zoned(self.zone.clone());
+        let local = time.to_zoned_datetime(self.zone.clone());
         self.add(name, local.strftime("%Y-%m-%dT%H:%M"));
         self.add(&instant_field(name), time);
     }
