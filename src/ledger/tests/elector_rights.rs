@@ -41,7 +41,7 @@ fn author_can_cancel(world: &World, proposal: ProposalNo) -> bool {
 
 #[test]
 fn a_dismissal_answers_only_those_who_have_appealed() {
-    let mut world = group(Level::Ten, 7);
+    let mut world = group(Level::LATEST, 7);
     let proposal = world.propose_with(removal(DAY_S)).unwrap();
     decide(&mut world, proposal, "ffo");
     appeal(&mut world, proposal, [1]);
@@ -64,7 +64,7 @@ fn a_dismissal_answers_only_those_who_have_appealed() {
 
 #[test]
 fn a_short_review_does_not_shorten_the_appeal_window() {
-    let mut world = group(Level::Ten, 7);
+    let mut world = group(Level::LATEST, 7);
     world.install(standard(|it| it.review_period_s = 60)).unwrap();
     let no = world.propose();
     decide(&mut world, no, "fff");
@@ -79,13 +79,13 @@ fn a_short_review_does_not_shorten_the_appeal_window() {
 fn a_dismissal_ends_the_appeals_after_the_window_and_in_a_vote_from_before_the_upgrade() {
     for (level, wait_s, document, expected) in [
         (Level::Nine, 1, json!({}), Status::Implementation),
-        (Level::Ten, 2 * DAY_S, json!({}), Status::Implementation),
-        (Level::Ten, 1, suspension("restrict", 7), Status::Executed),
-        (Level::Ten, 2 * DAY_S, suspension("restrict", 7), Status::Monitoring),
+        (Level::LATEST, 2 * DAY_S, json!({}), Status::Implementation),
+        (Level::LATEST, 1, suspension("restrict", 7), Status::Executed),
+        (Level::LATEST, 2 * DAY_S, suspension("restrict", 7), Status::Monitoring),
     ] {
         let mut world = group(level, 7);
         let no = world.propose_with(document).unwrap();
-        let mut world = world.raised_to(Level::Ten);
+        let mut world = world.raised_to(Level::LATEST);
         decide(&mut world, no, "fffffff");
         world.wait_s(wait_s);
         appeal(&mut world, no, [7]);
@@ -100,7 +100,7 @@ fn a_dismissal_ends_the_appeals_after_the_window_and_in_a_vote_from_before_the_u
 
 #[test]
 fn appellants_beyond_the_first_hundred_count_anew_after_a_dismissal() {
-    let mut world = World::at(Level::Ten).and_agents(204);
+    let mut world = World::at(Level::LATEST).and_agents(204);
     let proposal = world.propose();
     world.sides(proposal, &"f".repeat(102));
     world.end_round(proposal);
@@ -123,7 +123,7 @@ fn as_many_appellants_as_supporters_get_a_second_vote_and_a_delegate_appeals_for
         ("fffff....o", vec![6, 10], true),
         ("fffff", vec![6, 8], true),
     ] {
-        let mut world = group(Level::Ten, 10);
+        let mut world = group(Level::LATEST, 10);
         [(7, 6), (8, 7), (9, 6), (10, 6)].into_iter().for_each(|(from, to)| delegate(&mut world, from, to));
         let no = world.propose();
         if decide(&mut world, no, sides) == Outcome::Approved {
@@ -139,17 +139,17 @@ fn an_author_cannot_cancel_a_vote_that_is_backed() {
     let hidden = json!({"metadata": {"aegis": {"results": "at_end"}}});
     let change = json!({"action": "restrict", "target": "a9"});
     for (level, document, sides, can_cancel) in [
-        (Level::Ten, &json!({}), "fffaaaa", true),
-        (Level::Ten, &json!({}), "ffff", false),
+        (Level::LATEST, &json!({}), "fffaaaa", true),
+        (Level::LATEST, &json!({}), "ffff", false),
         (Level::Nine, &json!({}), "ffff", true),
-        (Level::Ten, &change, "ffff", true),
-        (Level::Ten, &change, "fffff", false),
-        (Level::Ten, &hidden, "fff", true),
-        (Level::Ten, &hidden, "aaoa", false),
+        (Level::LATEST, &change, "ffff", true),
+        (Level::LATEST, &change, "fffff", false),
+        (Level::LATEST, &hidden, "fff", true),
+        (Level::LATEST, &hidden, "aaoa", false),
     ] {
         let mut world = group(level, 9);
         let no = propose(&mut world, document);
-        let mut world = world.raised_to(Level::Ten);
+        let mut world = world.raised_to(Level::LATEST);
         world.sides(no, sides);
         assert_eq!(author_can_cancel(&world, no), can_cancel, "{document} {sides}");
     }
@@ -157,7 +157,7 @@ fn an_author_cannot_cancel_a_vote_that_is_backed() {
 
 #[test]
 fn an_author_cannot_cancel_a_second_vote_or_the_round_after_a_backed_one() {
-    let mut world = group(Level::Ten, 10);
+    let mut world = group(Level::LATEST, 10);
     world.install(standard(|it| (it.threshold, it.max_rounds) = ("0.8".parse().unwrap(), 2))).unwrap();
     for (sides, can_cancel) in [("fffaa", true), ("ffffaa", false)] {
         let no = propose(&mut world, &json!({}));
@@ -178,13 +178,13 @@ fn a_secret_vote_needs_more_supporters_than_the_delegators_whom_it_leaves_out() 
     use Outcome::{Approved, NoQuorum};
     for (level, delegators, sides, expected) in [
         (Level::Nine, 5, "fffaa", Approved),
-        (Level::Ten, 5, "fffaa", NoQuorum),
-        (Level::Ten, 5, "fffff", NoQuorum),
-        (Level::Ten, 5, "ffffff", Approved),
-        (Level::Ten, 1, "fffaa", NoQuorum),
-        (Level::Ten, 1, "ffffa", Approved),
-        (Level::Ten, 1, "fffaa....o", Approved),
-        (Level::Ten, 0, "fffaa", Approved),
+        (Level::LATEST, 5, "fffaa", NoQuorum),
+        (Level::LATEST, 5, "fffff", NoQuorum),
+        (Level::LATEST, 5, "ffffff", Approved),
+        (Level::LATEST, 1, "fffaa", NoQuorum),
+        (Level::LATEST, 1, "ffffa", Approved),
+        (Level::LATEST, 1, "fffaa....o", Approved),
+        (Level::LATEST, 0, "fffaa", Approved),
     ] {
         let (mut world, mut seats) = (group(level, 10), Seats::default());
         world.act(Principal::Administrator, acts::AllowSecretVotes {}.into()).unwrap();
@@ -206,7 +206,7 @@ fn a_secret_vote_needs_more_supporters_than_the_delegators_whom_it_leaves_out() 
 #[test]
 fn another_category_needs_more_supporters_than_the_delegators_whom_it_leaves_out() {
     for (sides, expected) in [("ffa", Outcome::NoQuorum), ("ffff", Outcome::Approved)] {
-        let mut world = group(Level::Ten, 7);
+        let mut world = group(Level::LATEST, 7);
         for from in 5..=7 {
             let scope = DelegationScope::Category(Category::Standard);
             world.act(agent(from), acts::Delegate { scope, to: id(3) }.into()).unwrap();
@@ -222,14 +222,14 @@ fn another_type_needs_more_supporters_than_the_delegators_whom_it_leaves_out() {
     use Outcome::{Approved, NoQuorum, Rejected};
     let of_type = |kind: &str| json!({"type": kind});
     for (level, document, sides, expected) in [
-        (Level::Ten, of_type("decision"), "fffoa", Rejected),
-        (Level::Ten, of_type("configuration_change"), "fffoa", NoQuorum),
-        (Level::Ten, of_type("policy_update"), "fffoa", NoQuorum),
-        (Level::Ten, of_type("emergency_action"), "fffo", NoQuorum),
-        (Level::Ten, with(suspension("restrict", 5), "type", "policy_update"), "fffoa", NoQuorum),
-        (Level::Ten, of_type("policy_update"), "fffff", NoQuorum),
-        (Level::Ten, of_type("policy_update"), "ffffff", Approved),
-        (Level::Ten, with(of_type("configuration_change"), "content", json!({"motto": "ours"})), "fffoa", Approved),
+        (Level::LATEST, of_type("decision"), "fffoa", Rejected),
+        (Level::LATEST, of_type("configuration_change"), "fffoa", NoQuorum),
+        (Level::LATEST, of_type("policy_update"), "fffoa", NoQuorum),
+        (Level::LATEST, of_type("emergency_action"), "fffo", NoQuorum),
+        (Level::LATEST, with(suspension("restrict", 5), "type", "policy_update"), "fffoa", NoQuorum),
+        (Level::LATEST, of_type("policy_update"), "fffff", NoQuorum),
+        (Level::LATEST, of_type("policy_update"), "ffffff", Approved),
+        (Level::LATEST, with(of_type("configuration_change"), "content", json!({"motto": "ours"})), "fffoa", Approved),
         (Level::Nine, of_type("configuration_change"), "fffoa", Approved),
     ] {
         for scope in [DelegationScope::Type(ProposalType::Decision), DelegationScope::Category(Category::Standard)] {
@@ -250,18 +250,18 @@ fn as_many_newcomers_as_supporters_cancel_every_vote_of_all_members() {
     use Outcome::{Approved, Cancelled};
     let change = json!({"type": "configuration_change", "content": {"motto": "ours"}});
     for (level, document, founders, newcomers, expected) in [
-        (Level::Ten, json!({}), 1, 0, Approved),
-        (Level::Ten, json!({}), 1, 1, Cancelled),
-        (Level::Ten, json!({}), 2, 1, Approved),
-        (Level::Ten, json!({}), 2, 2, Cancelled),
-        (Level::Ten, json!({"electorate": ["a1", "a2"]}), 2, 3, Approved),
-        (Level::Ten, change.clone(), 2, 2, Cancelled),
+        (Level::LATEST, json!({}), 1, 0, Approved),
+        (Level::LATEST, json!({}), 1, 1, Cancelled),
+        (Level::LATEST, json!({}), 2, 1, Approved),
+        (Level::LATEST, json!({}), 2, 2, Cancelled),
+        (Level::LATEST, json!({"electorate": ["a1", "a2"]}), 2, 3, Approved),
+        (Level::LATEST, change.clone(), 2, 2, Cancelled),
         (Level::Nine, change, 2, 2, Approved),
     ] {
         let sides = "f".repeat(founders.try_into().unwrap());
         let mut world = group(level, sides.len());
         let no = world.propose_with(document).unwrap();
-        let mut world = world.raised_to(Level::Ten);
+        let mut world = world.raised_to(Level::LATEST);
         for newcomer in founders + 1..=founders + newcomers {
             world.register(vec![world.attested(newcomer)]);
         }
@@ -273,7 +273,7 @@ fn as_many_newcomers_as_supporters_cancel_every_vote_of_all_members() {
 #[test]
 fn only_the_policys_method_makes_a_missing_reason_cost_reputation() {
     for is_policys in [false, true] {
-        let mut world = group(Level::Ten, 3);
+        let mut world = group(Level::LATEST, 3);
         if is_policys {
             let weighs =
                 |it: &mut Policy| (it.method, it.threshold) = (Method::ConfidenceWeighted, Ratio::per_mille(670));
@@ -287,7 +287,7 @@ fn only_the_policys_method_makes_a_missing_reason_cost_reputation() {
 
 #[test]
 fn the_authors_method_does_not_break_a_tie() {
-    let mut world = group(Level::Ten, 7);
+    let mut world = group(Level::LATEST, 7);
     let no = world.propose_with(json!({"method": "confidence_weighted"})).unwrap();
     for voter in 1..=4 {
         let (side, confidence) = if voter <= 2 { (Choice::For, "0.9") } else { (Choice::Against, "0.2") };
@@ -308,10 +308,10 @@ fn a_short_vote_of_two_and_a_short_removal_need_more_supporters() {
         (removal(6), "ffffff.fff", Approved),
         (removal(DAY_S), "ffffff....", Approved),
     ] {
-        let [before, (outcome, version)] = [Level::Nine, Level::Ten].map(|level| {
+        let [before, (outcome, version)] = [Level::Nine, Level::LATEST].map(|level| {
             let mut world = group(level, sides.len());
             let no = world.propose_with(document.clone()).unwrap();
-            let mut world = world.raised_to(Level::Ten);
+            let mut world = world.raised_to(Level::LATEST);
             let outcome = decide(&mut world, no, sides);
             assert_proofs_verify(&world);
             (outcome, version(&world, no))
@@ -336,7 +336,7 @@ fn the_target_cannot_block_a_suspension_that_more_than_half_support() {
         ("quarantine", "afff......", Rejected),
         ("terminate", "affff", Rejected),
     ] {
-        let mut world = group(Level::Ten, sides.len());
+        let mut world = group(Level::LATEST, sides.len());
         let no = world.propose_with(suspension(action, 1)).unwrap();
         assert_eq!(decide(&mut world, no, sides), expected, "{action} {sides}");
         let is_approved = expected == Approved;
@@ -353,10 +353,10 @@ fn an_author_cannot_ask_for_more_votes_on_a_suspension() {
     let setting = |name: &str| ("metadata", json!({"aegis": {name: 1}}));
     for (field, value) in [("quorum", json!(1)), setting("threshold"), setting("absent")] {
         for (level, action, is_refused) in [
-            (Level::Ten, "quarantine", true),
-            (Level::Ten, "restrict", true),
-            (Level::Ten, "escalate", true),
-            (Level::Ten, "terminate", false),
+            (Level::LATEST, "quarantine", true),
+            (Level::LATEST, "restrict", true),
+            (Level::LATEST, "escalate", true),
+            (Level::LATEST, "terminate", false),
             (Level::Nine, "quarantine", false),
         ] {
             let mut world = group(level, 10);
@@ -380,9 +380,9 @@ fn no_removal_opens_until_every_suspension_is_final() {
     };
     // The removal is about member 7. A restricted member can still vote.
     for (level, action, target, sides, must_wait) in [
-        (Level::Ten, "quarantine", 7, "ffffff", true),
-        (Level::Ten, "escalate", 1, ".ffffff", true),
-        (Level::Ten, "restrict", 7, "ffffff", false),
+        (Level::LATEST, "quarantine", 7, "ffffff", true),
+        (Level::LATEST, "escalate", 1, ".ffffff", true),
+        (Level::LATEST, "restrict", 7, "ffffff", false),
         (Level::Nine, "quarantine", 7, "ffffff", false),
     ] {
         let mut world = group(level, 7);
@@ -413,15 +413,15 @@ fn a_removal_is_cancelled_if_a_suspension_that_is_not_final_has_kept_an_elector_
     use Outcome::{Approved, Cancelled};
     // Nine of eleven are too few for a removal, and nine of ten are enough. Members 6 and 7 oppose that of member 7.
     for (level, suspended, before, after, wait_s, expected) in [
-        (Level::Ten, 7, "", "fffffa.ffff", 0, Cancelled),
-        (Level::Ten, 6, "", "fffff.affff", 0, Cancelled),
-        (Level::Ten, 7, "......a", "ffffff.ffff", 0, Approved),
-        (Level::Ten, 7, "", "fffffa.ffff", 3 * DAY_S + 1, Approved),
+        (Level::LATEST, 7, "", "fffffa.ffff", 0, Cancelled),
+        (Level::LATEST, 6, "", "fffff.affff", 0, Cancelled),
+        (Level::LATEST, 7, "......a", "ffffff.ffff", 0, Approved),
+        (Level::LATEST, 7, "", "fffffa.ffff", 3 * DAY_S + 1, Approved),
         (Level::Nine, 7, "", "fffffa.ffff", 0, Approved),
     ] {
         let mut world = group(level, 11);
         let no = world.propose_with(removal(WEEK_S)).unwrap();
-        let mut world = world.raised_to(Level::Ten);
+        let mut world = world.raised_to(Level::LATEST);
         if !before.is_empty() {
             world.sides(no, before);
         }
@@ -437,7 +437,7 @@ fn a_removal_is_cancelled_if_a_suspension_that_is_not_final_has_kept_an_elector_
 #[test]
 fn delegations_neither_shield_a_target_nor_overrule_it() {
     for (delegate_to, sides, expected) in [(1, "afffff", Outcome::Approved), (2, "aff", Outcome::Rejected)] {
-        let mut world = group(Level::Ten, 8);
+        let mut world = group(Level::LATEST, 8);
         (7..=8).for_each(|from| delegate(&mut world, from, delegate_to));
         let no = world.propose_with(suspension("quarantine", 1)).unwrap();
         assert_eq!(decide(&mut world, no, sides), expected);
@@ -458,7 +458,7 @@ fn a_backed_suspension_does_not_wait_for_its_target() {
         (&ordinary, ".ffaa", Status::Voting),
         (&hidden, ".ffff", Status::Voting),
     ] {
-        let mut world = group(Level::Ten, 5);
+        let mut world = group(Level::LATEST, 5);
         let no = world.propose_with(document.clone()).unwrap();
         world.sides(no, sides);
         assert_eq!(world.status(no), expected, "{document} {sides}");
@@ -479,7 +479,7 @@ fn a_suspension_closes_early_only_if_no_ballot_could_change_its_outcome() {
         let is_overruled = sides.starts_with('a') && count('a') == 1 && count('f') >= 3;
         count('.') <= 3 && count('f') > 0 && (count('a') == 0 || is_overruled)
     };
-    let start = World::at(Level::Ten).and_agents(5);
+    let start = World::at(Level::LATEST).and_agents(5);
     for sides in completions(".....") {
         let mut world = start.again();
         let no = world.propose_with(suspension("quarantine", 1)).unwrap();

@@ -315,7 +315,7 @@ fn only_proposals_that_had_not_ended_get_verdicts_when_the_level_rises() {
     after_days(&mut world, 3);
     world.wait_s(60);
     let (appealable, open) = (decided(&mut world, "fff"), world.propose_with(json!({"electorate": ["a1"]})).unwrap());
-    let mut world = world.raised_to(Level::Ten);
+    let mut world = world.raised_to(Level::LATEST);
     decide(&mut world, open, "f");
     after_days(&mut world, 5);
     world.administer(Ordered::Step { proposal: ended[1], step: Step::Execute }).unwrap();

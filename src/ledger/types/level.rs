@@ -315,11 +315,12 @@ levels! {
         /// Proposals are indexed by status, outcome, type and author, and events by proposal.
         pub(crate) indexes_proposals;
     }
+    Eleven = 11, None, {}
 }
 
 impl Level {
     /// The highest level that this version knows. New clusters begin with it.
-    pub const LATEST: Self = Self::Ten;
+    pub const LATEST: Self = Self::Eleven;
     /// A cluster below this level serves no clients, and rises at once. The earlier rules remain to replay old logs and to
     /// verify old proofs.
     pub const OLDEST_SERVED: Self = Self::Nine;

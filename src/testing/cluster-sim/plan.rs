@@ -59,7 +59,9 @@ impl Plan {
         let has_committee = random.chance(700);
         let witnesses = u64::from(has_committee && voters == 3);
         let newest = Level::LATEST.number();
-        let level = if random.chance(200) { Level::OLDEST_SERVED.number() } else { newest };
+        let older = Vec::from_iter(Level::OLDEST_SERVED.number()..newest);
+        let older = *Random::new(seed).pick(&older).unwrap();
+        let level = if random.chance(200) { older } else { newest };
         let may_lie = has_committee && voters + witnesses >= 4;
         let lies = if random.chance(400) && may_lie { some_of(&Lie::ALL, random) } else { Vec::new() };
         let mut faults = some_of(&Fault::ALL, random);

@@ -89,7 +89,7 @@ impl Review<'_> {
         check_proposals(cluster, self);
         check_audit_logs(cluster);
         verify_exports(cluster, self.founding.is_some());
-        verdicts::review(cluster, self.founding.as_ref(), self.first_level < Level::LATEST.number());
+        verdicts::review(cluster, self.founding.as_ref(), !Level::reported(self.first_level).has_verdicts());
     }
 
     fn recovers(&mut self, cluster: &mut Cluster) -> Result<(), String> {

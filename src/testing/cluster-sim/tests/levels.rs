@@ -30,7 +30,7 @@ fn the_level_rises_although_the_leader_dies_meanwhile() {
 fn nothing_is_served_until_a_majority_supports_the_level() {
     let mut cluster = Cluster::of(3);
     cluster.start(1);
-    // Node 1 leads, and would begin at level 10.
+    // Node 1 leads, and would begin at the newest level.
     cluster.hold_at_level(9);
     cluster.set("raft.election_timeout_ms_min", 5_000);
     cluster.set("raft.election_timeout_ms_max", 6_000);
