@@ -99,10 +99,12 @@ impl HtmlSafe for Live {}
 impl Live {
     fn new(status: Option<&ClusterStatus>, following: &Following, is_old: bool, restore_for: SignedDuration) -> Self {
         let (incarnation, index) = status.map_or((0, 0), |it| (it.incarnation, it.applied_index));
+        // A restored node has its incarnation before the ledger has recorded the restore, which the notice needs.
+        let restore_is_pending = status.is_some_and(|it| it.restore_is_pending);
         let is_recent = |it: &LastRestore| Timestamp::now().duration_since(it.at.timestamp()) < restore_for;
         Self {
             subject: following.subject,
-            stage: format!("{incarnation} {is_old} {}", following.stage),
+            stage: format!("{incarnation} {restore_is_pending} {is_old} {}", following.stage),
             index,
             every: if is_old || following.shows_drafts { OFTEN } else { SELDOM },
             is_fixed: following.is_fixed,
@@ -118,5 +120,23 @@ impl Shell {
         let is_first = matches!(self.place, MenuPlace::ForYou | MenuPlace::Cluster);
         let restore_for = if is_first { RESTORE_ON_FIRST_PAGE } else { RESTORE_ON_ALL_PAGES };
         Live::new(self.status.as_deref(), &self.following, self.possibly_old.is_set(), restore_for)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use aegis_testkit::released;
+
+    use super::*;
+
+    /// Otherwise a page that was requested just before would lack the notice until its next pause is over.
+    #[test]
+    fn the_stage_changes_when_a_restore_is_recorded() {
+        let status: ClusterStatus = serde_json::from_str(&released::answers(released::NEWEST)["status.json"]).unwrap();
+        let stage = |restore_is_pending| {
+            let status = ClusterStatus { incarnation: 1, restore_is_pending, ..status.clone() };
+            Live::new(Some(&status), &Following::default(), false, RESTORE_ON_ALL_PAGES).stage
+        };
+        assert_ne!(stage(true), stage(false));
     }
 }
