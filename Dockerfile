@@ -14,7 +14,7 @@ COPY . .
 # The caches are kept between builds, so only the first one compiles RocksDB.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/target,sharing=locked \
-    CARGO_TARGET_DIR=/target cargo auditable build --release --locked --workspace --exclude aegis-sim --exclude aegis-simulation --exclude aegis-testkit \
+    CARGO_TARGET_DIR=/target cargo auditable build --release --locked --package aegis --features jemalloc \
     && scripts/manual /out/doc && strip -o /out/aegis /target/release/aegis \
     && cargo about generate --locked --fail --config config/packages/about.toml config/packages/about.hbs >/out/doc/THIRD-PARTY-LICENSES
 

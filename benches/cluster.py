@@ -116,8 +116,7 @@ def state_of_things() -> str:
 
 def default_binary() -> str:
     """The path of the binary that `make release` creates."""
-    cache = os.environ.get("XDG_CACHE_HOME") or f"{os.environ['HOME']}/.cache"
-    target = os.environ.get("CARGO_TARGET_DIR") or f"{cache}/aegis/target"
+    target = os.environ.get("CARGO_TARGET_DIR") or f"{os.path.dirname(os.path.abspath(__file__))}/../target"
     return f"{target}/release/aegis"
 
 

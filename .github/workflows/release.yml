@@ -5,10 +5,10 @@ permissions: {contents: write, id-token: write}
 jobs:
   audit:
     uses: ./.github/workflows/audit.yml
-  long:
-    uses: ./.github/workflows/long.yml
+  checks:
+    uses: ./.github/workflows/checks.yml
   release:
-    needs: [audit, long]
+    needs: [audit, checks]
     runs-on: ubuntu-latest
     timeout-minutes: 300
     # The tests need Debian's packages, and the right to create namespaces.
@@ -22,7 +22,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
       - run: make release-tools dist test-dist
-      - run: make containers-test BINARY="$HOME/.cache/aegis/target/dist/release/aegis"
+      - run: make containers-test BINARY="$PWD/target/dist/release/aegis"
       - run: make publish
         env:
           GH_TOKEN: ${{ github.token }}

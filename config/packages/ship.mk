@@ -21,7 +21,7 @@ release-tools: ## Install llvm-tools and Podman, which `make dist` needs
 	@scripts/deps podman
 
 .PHONY: dist-binary
-dist-binary: deps ## Build the binary that `make dist` ships; takes twice as long as `make release`
+dist-binary: build-deps ## Build the binary that `make dist` ships; takes twice as long as `make release`
 	@scripts/deps g++-11
 	@scripts/tool "$(TOOLS)" cargo-auditable
 	scripts/dist-binary
@@ -46,8 +46,7 @@ site: mdbook ## Build the manual as a site with a search
 
 .PHONY: mdbook
 mdbook:
-	@scripts/deps python3
-	@scripts/tool "$(TOOLS)" mdbook
+	@scripts/deps mdbook python3
 
 .PHONY: engine
 engine:
@@ -90,10 +89,10 @@ image: engine binary mdbook $(NOTICES) ## Pack BINARY only as the image `aegis`,
 	$(ENGINE) save docker.io/library/aegis:latest >"$(DIST)/$(NAME)-image.tar"
 
 .PHONY: test-dist
-test-dist: binary ## Test the binary that `make dist` has built
+test-dist: binary all-deps ## Test the binary that `make dist` has built
 	@needs=$$(objdump --private-headers "$(BINARY)"); ! grep -E 'libstdc\+\+|GLIBC_2\.(3[5-9]|[4-9][0-9])' <<<"$$needs" || \
 	    { echo 'With these, the binary does not start on RHEL 9.' >&2; exit 1; }
-	AEGIS_TEST_BINARY="$(BINARY)" $(MAKE) test CRATE=aegis
+	AEGIS_TEST_BINARY="$(BINARY)" cargo nextest run --profile all --test it
 
 .PHONY: containers-test
 containers-test: $(if $(filter file,$(origin BINARY)),build) ## As root, try the archive, the package, the image and compose.yaml with Podman

@@ -1,7 +1,11 @@
-//! The tests of the whole program that `cargo test` and `make test` run. `rest.rs` has the others.
+//! The tests of the whole program. `.config/nextest.toml` says which of them `make test` runs.
 
 #![allow(unreachable_pub, clippy::unwrap_used, clippy::panic, clippy::print_stderr)]
 
 mod cluster;
+mod committee;
+mod extensions;
+mod operations;
 mod project;
+mod shipping;
 mod support;

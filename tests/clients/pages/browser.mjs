@@ -184,8 +184,12 @@ async function examineStorage(page) {
     // The tab keeps what was typed under the address of each page.
     const kept = Object.entries(sessionStorage).filter(([key, value]) => !key.startsWith('/') || /eyJ|(\w{4}[ -]){6}/.test(value));
     return [document.cookie, ...Object.values(localStorage), ...kept].join('\n');
+  }).catch((error) => {
+    // A page loads itself again when it becomes another kind of page.
+    if (!/Execution context was destroyed/.test(error.message)) throw error;
   });
-  if (readable.trim()) faults.push(`scripts can read this in the browser's storage: ${readable}`);
+  if (readable === undefined) await examineStorage(page);
+  else if (readable.trim()) faults.push(`scripts can read this in the browser's storage: ${readable}`);
 }
 
 /** Closes the browser. The program fails if a page has a fault. */

@@ -96,7 +96,6 @@ async fn an_interrupted_backup_is_not_recorded() {
 /// Since version 254, systemd lets root own a credential, and gives the service access with an access control list. In
 /// the file's mode, this looks as if root's group had access.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "`make test-rest` runs it"]
 async fn a_backup_accepts_a_token_from_systemd() {
     if !rights::is_root() {
         return rights::skip("it needs root to give a file to another owner");

@@ -115,8 +115,8 @@ impl Drop for LoopDisk {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-#[ignore = "`make test-rest` runs it"]
 async fn a_power_loss_loses_no_acknowledged_vote() {
+    aegis_testkit::needs!("mkfs.ext4");
     if !rights::is_root() {
         return rights::skip("it needs root to mount a disk image");
     }

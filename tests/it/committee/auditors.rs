@@ -14,8 +14,8 @@ use serde_json::{Value, json};
 use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, aegis_ok};
 use crate::support::committee::certificate;
-use crate::support::released::Release;
 use crate::support::files::{project, read};
+use crate::support::released::Release;
 
 fn ballot_answer(voter: u32, method: &str) -> BallotAnswer {
     let names = ["tea", "coffee", "milk"];
@@ -120,6 +120,7 @@ pub fn other_verifier(genesis: &str, bundles: &[String]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bundles_of_every_method_can_be_recounted() {
+    aegis_testkit::needs!("python3-cryptography");
     let mut cluster = Cluster::init_with_committee();
     cluster.start_all();
     cluster.ready().await;
@@ -137,6 +138,7 @@ async fn bundles_of_every_method_can_be_recounted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_approvals_bundle_can_be_recounted_and_an_altered_one_is_refused() {
+    aegis_testkit::needs!("python3-cryptography");
     let mut cluster = Cluster::init_with_committee();
     cluster.start_all();
     cluster.ready().await;
@@ -183,6 +185,7 @@ fn the_documentation_contains_the_rules_of_approvals() {
 
 #[test]
 fn the_documentation_is_enough_to_recount_released_bundles() {
+    aegis_testkit::needs!("python3-cryptography");
     for release in Release::all() {
         other_verifier(&release.path("genesis.json"), &release.bundles());
     }

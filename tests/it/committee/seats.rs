@@ -20,6 +20,7 @@ fn code_of(words: &[&str]) -> Option<i32> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_certificate_is_valid_only_while_it_is_unchanged() {
+    aegis_testkit::needs!("python3-cryptography");
     let four = Four::start().await;
     let (proposal, file) = four.decide("Lunch");
     let genesis = four.path("c/genesis.json");
@@ -60,6 +61,7 @@ async fn a_certificate_is_valid_only_while_it_is_unchanged() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_seat_gets_a_new_key_and_a_dead_primary_is_replaced() {
+    aegis_testkit::needs!("python3-cryptography");
     let mut four = Four::start().await;
     let (genesis, key) = (four.path("c/genesis.json"), four.path("new.pem"));
     let anchor = four.path("anchor.txt");

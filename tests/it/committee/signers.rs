@@ -155,6 +155,7 @@ fn output_text(output: &Output) -> String {
 
 #[test]
 fn voters_sign_exactly_what_they_were_shown() {
+    aegis_testkit::needs!("curl", "jq", "node_modules", "openssl", "python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
     let key = key(folder.path());
     let node = SmallNode::saying(truth());
@@ -169,6 +170,7 @@ fn voters_sign_exactly_what_they_were_shown() {
 
 #[test]
 fn a_dishonest_node_gets_no_signature() {
+    aegis_testkit::needs!("curl", "jq", "node_modules", "openssl", "python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
     let key = key(folder.path());
     let lies = [
@@ -195,6 +197,7 @@ fn a_dishonest_node_gets_no_signature() {
 
 #[test]
 fn a_node_that_does_not_show_the_terms_gets_no_signature() {
+    aegis_testkit::needs!("curl", "jq", "node_modules", "openssl", "python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
     let mut answers = truth();
     answers.remove("terms");
@@ -210,6 +213,7 @@ fn a_node_that_does_not_show_the_terms_gets_no_signature() {
 /// On macOS, `openssl` is LibreSSL, which cannot sign such messages.
 #[test]
 fn the_shell_example_names_the_openssl_version_that_it_needs() {
+    aegis_testkit::needs!("curl", "jq", "node_modules", "openssl", "python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
     let key = key(folder.path());
     let openssl = folder.path().join("openssl");

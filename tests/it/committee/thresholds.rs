@@ -16,6 +16,7 @@ use crate::support::server::serve_all;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_command_line_adds_what_the_policy_of_a_space_needs() {
+    aegis_testkit::needs!("python3-cryptography");
     let four = Four::start().await;
     let propose = ["propose", "--title", "Close", "--category", "critical", "--quiet"];
     let weighted = [&propose[..], &["--method", "confidence_weighted"]].concat();
@@ -44,6 +45,7 @@ async fn the_command_line_adds_what_the_policy_of_a_space_needs() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let four = Four::start().await;
     let (http, [node, ..]) = (client(Duration::from_secs(30)), four.endpoints());
     let page = async |id: &str| {
@@ -85,6 +87,7 @@ async fn results_pages_and_proofs_say_that_the_author_chose_the_electors() {
 
 #[test]
 fn clients_keep_thresholds_and_rules() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let dev = Dev::start();
     for line in [
         "space group ops demo-2 demo-3",

@@ -67,6 +67,7 @@ fn run(dir: &Path, words: &[&str]) -> Running {
 
 #[tokio::test]
 async fn the_commands_that_aegis_dev_prints_work_when_pasted() {
+    aegis_testkit::needs!("curl", "jq", "openssl", "python3-cryptography");
     let (trial, told) = Trial::start(&[]).await;
     let pasted: String = told
         .lines()

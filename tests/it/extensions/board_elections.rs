@@ -117,6 +117,7 @@ fn assert_has(text: &str, parts: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_club_elects_its_board() {
+    aegis_testkit::needs!("faketime", "python3-cryptography");
     let clock = WrongClock::new();
     let mut club = Club::start(&clock).await;
     let refused = club.refusal(&proposal("--method approval --seats 4", &CANDIDATES));

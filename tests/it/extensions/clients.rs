@@ -29,6 +29,7 @@ votes for: demo-1
 
 #[test]
 fn agents_in_two_languages_decide_once_despite_lost_answers() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     for (program, told) in run_agents(&project("")) {
         assert_eq!(told, TOLD, "{program}");
     }
@@ -53,6 +54,7 @@ pub fn run_agents(copy: &Path) -> [(&'static str, String); 2] {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_key_is_enough_for_a_cluster_with_the_default_settings() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let mut cluster = Cluster::with_defaults();
     cluster.start_all();
     cluster.ready().await;
@@ -76,6 +78,7 @@ async fn a_key_is_enough_for_a_cluster_with_the_default_settings() {
 /// `EventSource` can neither send a token nor reconnect after a 503. The client can do both.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_page_follows_events_with_a_token_through_every_interruption() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let mut cluster = Cluster::init(1);
     cluster.start_with(1, |node| {
         node.env("AEGIS__API__OPEN_READS", "false");
@@ -109,6 +112,7 @@ without a token: Refused unauthenticated
 /// All releases from 0.3.0 to 0.6.0 have the same `follow`, and the Rust client reads events as it did in them.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_client_gets_every_text_of_an_event() {
+    aegis_testkit::needs!("node_modules");
     use proptest::strategy::{Strategy as _, ValueTree as _};
     let mut cluster = Cluster::init(1);
     cluster.start_with(1, |node| {

@@ -170,6 +170,7 @@ fn submit_with_a_token(ben: &Coauthor) {
 
 #[test]
 fn people_programs_and_models_write_proposals_together() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let dev = Dev::start();
     dev.aegis(&["space", "create", "board"]);
     let [ada, ben] = ["ada", "ben"].map(|name| Coauthor::register(&dev, name));

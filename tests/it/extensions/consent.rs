@@ -146,6 +146,7 @@ async fn a_removed_member_does_not_vote_through_her_delegate(four: &Four) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_sign_what_they_see_and_decisions_do_what_they_say() {
+    aegis_testkit::needs!("curl", "ssh");
     let four = Four::start().await;
     printed(aegis(&four, "signer allow"));
     define(&four, "create", "prod", "--kind ssh --need 2 --of a,b,c --logins guest,root").await;
@@ -167,6 +168,7 @@ async fn people_sign_what_they_see_and_decisions_do_what_they_say() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_command_with_a_genesis_document_believes_a_changed_field() {
+    aegis_testkit::needs!("curl", "ssh");
     let four = Four::start().await;
     for command in ["signer allow", "policy allow-secret-votes"] {
         printed(aegis(&four, command));

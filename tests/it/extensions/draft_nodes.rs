@@ -123,6 +123,7 @@ async fn edits_of_lone_nodes_survive_kills_and_damage_and_merge_later() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restore_brings_drafts_back_without_what_was_deleted_or_erased() {
+    aegis_testkit::needs!("faketime");
     let clock = WrongClock::new();
     let mut four = Four::start_with(clock.rule()).await;
     let [a, b] = ["a", "b"].map(|agent| {

@@ -157,6 +157,7 @@ impl EnrolmentSetup {
 
 #[test]
 fn an_invitation_works_only_once_even_after_a_restart() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     let registrar = place.registrar(&[]);
     let invite = ["registrar", "invite", "--name", "Ann", "--public-url", &registrar.url];
@@ -186,6 +187,7 @@ const RELEASED_CLAIMS: [&str; 7] = ["agent_id", "aud", "exp", "keys", "kid", "na
 /// `make upgrade-test` runs this with the `aegis join` of an older version.
 #[test]
 fn released_versions_can_join_with_invitations_of_weight_1() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     let _registrar = place.registrar(&[]);
     let program = std::env::var("AEGIS_OLDER_BINARY").unwrap_or_else(|_| bin().to_owned());
@@ -211,6 +213,7 @@ fn released_versions_can_join_with_invitations_of_weight_1() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_link_ends_with_its_space_or_when_it_is_revoked() {
+    aegis_testkit::needs!("node_modules");
     let cluster = Cluster::start(1).await;
     let place = EnrolmentSetup::of(&cluster);
     let serve_with = |token: &str| {
@@ -242,6 +245,7 @@ async fn a_link_ends_with_its_space_or_when_it_is_revoked() {
 
 #[test]
 fn a_list_invites_everybody_once() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     let _registrar = place.registrar(&[]);
     let save = |text: &[u8]| fs::write(place.folder.path().join("list.csv"), text).unwrap();
@@ -284,6 +288,7 @@ fn a_list_invites_everybody_once() {
 
 #[test]
 fn people_without_an_invitation_wait_for_an_operator() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     let registrar = place.registrar(&[]);
     let ask = ["join", &registrar.url, "--key", "ben.pem", "--name", "Ben"];
@@ -306,6 +311,7 @@ fn people_without_an_invitation_wait_for_an_operator() {
 /// Clients that send nothing, and one that sends half a request, keep nobody out for long.
 #[test]
 fn slow_clients_do_not_hold_the_registrar() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     let registrar = place.registrar(&[]);
     let address = registrar.url.strip_prefix("http://").unwrap();
@@ -351,6 +357,7 @@ fn browse(folder: &Path, url: &str) -> (String, String) {
 
 #[test]
 fn people_can_join_by_logging_in_at_a_provider() {
+    aegis_testkit::needs!("curl", "node_modules");
     let place = EnrolmentSetup::new();
     let provider = ServerProcess::provider("good");
     fs::write(place.folder.path().join("secret"), "secret\n").unwrap();
@@ -417,6 +424,7 @@ const LIKE: [(&str, [&str; 2]); 4] = [
 
 #[test]
 fn common_providers_work_and_only_permitted_people_can_join() {
+    aegis_testkit::needs!("curl", "node_modules");
     let place = EnrolmentSetup::new();
     secret::create(&place.folder.path().join("secret"), "secret\n").unwrap();
     for (kind, rule) in LIKE {
@@ -445,6 +453,7 @@ fn common_providers_work_and_only_permitted_people_can_join() {
 
 #[test]
 fn people_log_in_and_join_in_a_browser() {
+    aegis_testkit::needs!("chromium", "node_modules");
     let place = EnrolmentSetup::new();
     secret::create(&place.folder.path().join("secret"), "secret\n").unwrap();
     let provider = ServerProcess::provider("good");
@@ -455,6 +464,7 @@ fn people_log_in_and_join_in_a_browser() {
 
 #[test]
 fn a_wrong_issuer_or_secret_is_reported_at_the_start() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     secret::create(&place.folder.path().join("wrong"), "wrong\n").unwrap();
     let serve = |issuer: &str, said: &str| {
@@ -483,6 +493,7 @@ fn a_wrong_issuer_or_secret_is_reported_at_the_start() {
 
 #[test]
 fn every_error_page_offers_a_next_step() {
+    aegis_testkit::needs!("curl", "node_modules");
     let place = EnrolmentSetup::new();
     let provider = ServerProcess::provider("good");
     let serve = ["--issuer", &provider.url, "--client-id", "aegis", "--client-secret", "secret", "--allow-anyone"];
@@ -513,6 +524,7 @@ fn every_error_page_offers_a_next_step() {
 
 #[test]
 fn a_refused_requester_is_told_and_invitations_name_the_public_address() {
+    aegis_testkit::needs!("node_modules");
     let place = EnrolmentSetup::new();
     let registrar = place.registrar(&["--public-url", "https://join.example.org/aegis/"]);
     assert_eq!(registrar.url, "https://join.example.org/aegis");
@@ -537,6 +549,7 @@ fn a_refused_requester_is_told_and_invitations_name_the_public_address() {
 /// nothing else.
 #[test]
 fn joining_writes_all_files_that_are_needed_to_vote() {
+    aegis_testkit::needs!("curl", "node_modules");
     let place = EnrolmentSetup::new();
     place.ok(&["space", "create", "board"]);
     let secure = place.endpoint.replace("http://", "https://");
@@ -572,6 +585,7 @@ fn joining_writes_all_files_that_are_needed_to_vote() {
 
 #[test]
 fn an_invalid_id_token_leads_to_no_invitation() {
+    aegis_testkit::needs!("curl", "node_modules");
     let place = EnrolmentSetup::new();
     let provider = ServerProcess::provider("false");
     let registrar = place.registrar(&["--issuer", &provider.url, "--client-id", "aegis", "--allow-anyone"]);
@@ -614,6 +628,7 @@ fn an_invalid_id_token_leads_to_no_invitation() {
 /// A machine may start the registrar before the nodes.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_registrar_waits_for_its_cluster() {
+    aegis_testkit::needs!("node_modules");
     let mut cluster = Cluster::init(1);
     let mut command = Command::new(bin());
     command

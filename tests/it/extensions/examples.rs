@@ -76,6 +76,7 @@ impl Dev {
 
 #[tokio::test]
 async fn the_examples_in_three_languages_decide_a_proposal() {
+    aegis_testkit::needs!("curl", "jq", "node_modules", "openssl", "python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
     let mut dev = Dev::start();
     let seen = folder.path().join("events");

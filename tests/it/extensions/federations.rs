@@ -135,6 +135,7 @@ impl Place<'_> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn three_levels_across_two_clusters_reach_the_result_of_a_hand_count() {
+    aegis_testkit::needs!("python3-cryptography");
     let (folder, [upper, lower]) = (tempfile::tempdir().unwrap(), [Dev::start(), Dev::start()]);
     let place = |dev, space| Place { dev, space, dir: folder.path() };
     let (top, region, team) = (place(&upper, "default"), place(&lower, "region"), place(&lower, "default"));

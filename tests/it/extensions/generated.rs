@@ -25,6 +25,7 @@ fn run(folder: &Path, program: impl Into<PathBuf>, arguments: &[&str]) -> String
 
 #[test]
 fn a_generated_client_decides_by_every_method_and_reads_every_type() {
+    aegis_testkit::needs!("node_modules");
     let (sources, folder) = (project("tests/clients"), tempfile::tempdir().unwrap());
     let (folder, modules) = (folder.path(), sources.join("node_modules"));
     for name in ["client.ts", "tsconfig.json", "package.json"] {

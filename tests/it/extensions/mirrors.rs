@@ -162,6 +162,7 @@ fn lying_neighbour(honest: &MirrorProcess, bundles: BTreeMap<u64, String>) -> St
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mirrors_keep_every_public_decision_and_nothing_else() {
+    aegis_testkit::needs!("faketime");
     let clock = WrongClock::new();
     let mut four = Four::start_with(clock.rule()).await;
     let genesis = four.path("genesis.json");

@@ -22,6 +22,7 @@ asked: thorough 2, open-minded 2, bossy 2, absent-minded 4, broken 2
 
 #[test]
 fn models_vote_again_after_reading_each_others_reasons() {
+    aegis_testkit::needs!("python3-cryptography");
     let dev = Dev::start();
     for agent in ["demo-4", "demo-5"] {
         let key = format!("{}/{agent}.pem", dev.text("dir"));

@@ -63,6 +63,7 @@ async fn run_both(name: &str, arguments: &[&str], alter: impl Fn(&mut Command)) 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_companys_proxy_is_used() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let mut cluster = Cluster::init(1);
     let (data, host) = (cluster.data(), cluster.ip(1).to_string());
     let folder = data.to_str().unwrap();
@@ -93,6 +94,7 @@ async fn a_companys_proxy_is_used() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_timeout_covers_all_nodes_together() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     // The kernel accepts connections to these nodes, but nobody answers.
     let mut silent = Vec::new();
     for _ in 0..3 {
@@ -122,6 +124,7 @@ async fn answering(status: u16, problem: &'static str) -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_write_stays_in_doubt_after_any_answer_that_leaves_it_open() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let undone = answering(503, r#"{"detail": "", "may_take_effect": false}"#).await;
     let open = answering(503, r#"{"detail": "", "may_take_effect": true}"#).await;
     let held_by_release = answering(503, r#"{"detail": "", "reason": "ballot_held"}"#).await;

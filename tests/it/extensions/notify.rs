@@ -188,6 +188,7 @@ fn in_order(received: &[Value]) -> BTreeMap<(u64, u64), Value> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_event_arrives_in_order_even_if_a_process_is_killed() {
+    aegis_testkit::needs!("node_modules");
     let mut told = NotifySetup::new(3, "").await;
     told.cluster.register(1, 41).await;
     let ballot = told.cluster.propose(1, "To be told").await;
@@ -216,6 +217,7 @@ async fn every_event_arrives_in_order_even_if_a_process_is_killed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_receiver_can_be_unreachable_and_can_end_its_subscription() {
+    aegis_testkit::needs!("node_modules");
     let mut told = NotifySetup::new(1, "events = [\"proposal.created\"]\n").await;
     told.cluster.register(1, 1).await;
     told.receiver = None;
@@ -260,6 +262,7 @@ async fn a_receiver_can_be_unreachable_and_can_end_its_subscription() {
 /// After a power failure, for example, the processes may start in any order.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn notify_waits_for_a_cluster_that_starts_later() {
+    aegis_testkit::needs!("node_modules");
     let mut told = NotifySetup::new(1, "").await;
     told.cluster.register(1, 1).await;
     told.cluster.kill(1);
@@ -287,6 +290,7 @@ private = true
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_notifier_is_not_ready_while_receivers_fail_or_the_cluster_has_no_leader() {
+    aegis_testkit::needs!("node_modules");
     let mut told = NotifySetup::new(2, PEOPLE).await;
     told.cluster.register(1, 3).await;
     told.notify_with(|command| {
@@ -306,6 +310,7 @@ async fn the_notifier_is_not_ready_while_receivers_fail_or_the_cluster_has_no_le
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_approver_is_notified_at_once_and_reminded_later() {
+    aegis_testkit::needs!("node_modules");
     let told = NotifySetup::new(1, PEOPLE).await;
     told.cluster.register(1, 3).await;
     told.ask("<!channel> Deploy", 12).await;
@@ -329,6 +334,7 @@ async fn an_approver_is_notified_at_once_and_reminded_later() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_involved_is_notified_once_how_a_request_ended() {
+    aegis_testkit::needs!("node_modules");
     let requester = "[[approver]]\nagent = \"a3\"\nmail = \"cid@example.org\"\n";
     let mut told = NotifySetup::new(1, &format!("{PEOPLE}{requester}")).await;
     told.cluster.register(1, 3).await;
@@ -375,6 +381,7 @@ async fn everybody_involved_is_notified_once_how_a_request_ended() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_who_have_not_voted_are_reminded_once() {
+    aegis_testkit::needs!("node_modules");
     let mut told = NotifySetup::new(1, &PEOPLE.replace("approver", "voter")).await;
     told.cluster.register(1, 3).await;
     let document = json!({
@@ -456,6 +463,7 @@ impl NotifySetup {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_member_gets_a_mail_twice_if_notify_is_killed() {
+    aegis_testkit::needs!("node_modules");
     // This is more than one turn of the notifier. Members get their mails in the order of their ids.
     let (count, first, last) = (120, "a1", "a99");
     let mut told = NotifySetup::with_members(count).await;
@@ -478,6 +486,7 @@ async fn no_member_gets_a_mail_twice_if_notify_is_killed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_electors_whose_vote_is_missing_are_reminded() {
+    aegis_testkit::needs!("faketime", "node_modules");
     let mut told = NotifySetup::with_members(3).await;
     // The mail server is down when the vote opens.
     told.receiver = None;
@@ -506,6 +515,7 @@ async fn only_electors_whose_vote_is_missing_are_reminded() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
+    aegis_testkit::needs!("node_modules");
     let chat = "[[approver]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
     let mut told = NotifySetup::with_members_and(2, chat).await;
     told.notify = None;
@@ -550,6 +560,7 @@ async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_author_is_told_of_a_question_without_its_words() {
+    aegis_testkit::needs!("node_modules");
     let chat = "[[voter]]\nagent = \"a2\"\nchat = \"http://127.0.0.1:PORT/chat\"\nprivate = true";
     let mut told = NotifySetup::with_members_and(2, chat).await;
     let token = told.cluster.token_file();
@@ -572,6 +583,7 @@ async fn an_author_is_told_of_a_question_without_its_words() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn removal_and_erasure_delete_addresses() {
+    aegis_testkit::needs!("faketime", "node_modules");
     let mut told = NotifySetup::with_members(3).await;
     told.cluster.cli_ok(&["agent", "remove", "a1"]);
     told.cluster.cli_ok(&["erasure", "erase-texts", "a2"]);
@@ -606,6 +618,7 @@ async fn removal_and_erasure_delete_addresses() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
+    aegis_testkit::needs!("node_modules");
     let mut told = NotifySetup::new(1, &PEOPLE.replace("approver", "voter")).await;
     told.cluster.register(1, 2).await;
     let record = told.folder.join("notify/keys.json");
@@ -626,6 +639,7 @@ async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_is_notified_of_an_override() {
+    aegis_testkit::needs!("node_modules");
     let told = NotifySetup::new(1, PEOPLE).await;
     told.cluster.register(1, 2).await;
     for words in [
@@ -660,6 +674,7 @@ async fn everybody_is_notified_of_an_override() {
 /// A mail server that accepts the connection and stays silent, and a chat that refuses.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failing_receiver_does_not_delay_the_others() {
+    aegis_testkit::needs!("node_modules");
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = silent.local_addr().unwrap().port().to_string();
     let told = NotifySetup::new(1, &PEOPLE.replace("MAIL", &port)).await;
@@ -673,6 +688,7 @@ async fn a_failing_receiver_does_not_delay_the_others() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_test_message_shows_every_receivers_answer() {
+    aegis_testkit::needs!("node_modules");
     let told = NotifySetup::new(1, PEOPLE).await;
     told.cluster.register(1, 2).await;
     let answers = told.aegis(&["test"]);
@@ -699,6 +715,7 @@ async fn a_test_message_shows_every_receivers_answer() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_agent_or_a_space_that_the_cluster_lacks_is_named() {
+    aegis_testkit::needs!("node_modules");
     let more = format!("verdicts = [\"default\", \"shopp\"]\n{}", PEOPLE.replace("\"a2\"", "\"A2\""));
     let told = NotifySetup::new(1, &more).await;
     told.cluster.register(1, 2).await;

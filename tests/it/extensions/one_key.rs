@@ -28,6 +28,7 @@ fn end(programs: Vec<Child>) -> Vec<String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn parallel_jobs_of_one_agent_each_run_once() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let four = Four::start().await;
     let endpoints = four.endpoints().join(",");
     let aegis = |agent: &str, words: &[&str]| {

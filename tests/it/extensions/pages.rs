@@ -81,6 +81,7 @@ pub fn completes(command: &mut Command, expected: &[&str]) {
 
 #[test]
 fn a_newcomer_joins_votes_and_sees_the_proof() {
+    aegis_testkit::needs!("chromium", "node_modules", "tzdata");
     let trial = Trial::start();
     completes(
         &mut journey("newcomer.mjs", &[&trial.link]),
@@ -98,12 +99,14 @@ fn a_newcomer_joins_votes_and_sees_the_proof() {
 
 #[test]
 fn a_newcomer_votes_in_firefox() {
+    aegis_testkit::needs!("firefox", "node_modules", "tzdata");
     let trial = Trial::start();
     completes(&mut journey("firefox.mjs", &[&trial.link]), &["This result is proven"]);
 }
 
 #[test]
 fn a_member_proposes_votes_of_every_kind() {
+    aegis_testkit::needs!("chromium", "node_modules", "tzdata");
     let trial = Trial::with_options(&["--agents", "5"]);
     completes(
         &mut journey("methods.mjs", &[&trial.link]),
@@ -123,6 +126,7 @@ fn a_member_proposes_votes_of_every_kind() {
 
 #[test]
 fn aegis_ui_signs_and_recounts_on_the_voters_machine() {
+    aegis_testkit::needs!("chromium", "node_modules", "tzdata");
     let trial = Trial::start();
     let (_ui, output) = Running::start(trial.command_of("demo-1").arg("ui"));
     let mut lines = output.lines().map(Result::unwrap);
@@ -174,12 +178,13 @@ impl Steps {
     }
 }
 
-/// Declares a test for each journey on the shared site. These journeys contain their own assertions.
+/// Declares a test for each journey that stops no node. These journeys contain their own assertions.
 macro_rules! journeys {
     ($($test:ident: $program:literal,)+) => {$(
         #[tokio::test]
         async fn $test() {
-            let site = Site::shared().await;
+            aegis_testkit::needs!("caddy", "chromium", "node_modules", "tzdata");
+            let site = Site::start().await;
             let output = site.journey($program).output().unwrap();
             eprint!("{}", String::from_utf8_lossy(&output.stdout));
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -205,6 +210,7 @@ journeys! {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
+    aegis_testkit::needs!("caddy", "chromium", "node_modules", "tzdata");
     let mut site = Site::start().await;
     let mut year = Steps::start(&mut site.journey("year.mjs"));
 
@@ -234,6 +240,7 @@ async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_open_page_stays_true_through_an_outage_and_a_restore() {
+    aegis_testkit::needs!("caddy", "chromium", "node_modules", "tzdata");
     let mut site = Site::start().await;
     let mut pages = Steps::start(&mut site.journey("outage.mjs"));
 
@@ -256,25 +263,28 @@ async fn every_open_page_stays_true_through_an_outage_and_a_restore() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_form_keeps_its_entries_and_signs_what_it_shows() {
+    aegis_testkit::needs!("caddy", "chromium", "node_modules", "tzdata");
     let site = Site::start().await;
     completes(&mut site.journey("forms.mjs"), &[]);
 }
 
-/// The journey installs a policy, which is possible only before the cluster's first proposal.
 #[tokio::test]
 async fn an_author_reports_on_the_effect_of_a_decision() {
+    aegis_testkit::needs!("caddy", "chromium", "node_modules", "tzdata");
     let site = Site::start().await;
     completes(&mut site.journey("outcomes.mjs"), &[]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_club_holds_its_general_meeting() {
+    aegis_testkit::needs!("caddy", "chromium", "node_modules", "tzdata");
     let site = Site::start().await;
     completes(&mut site.journey("meeting.mjs"), &[]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_visitor_watches_the_log_and_the_committee_while_nodes_fail() {
+    aegis_testkit::needs!("chromium", "node_modules", "tzdata");
     async fn decide(cluster: &Cluster, title: &str) {
         let ballot = cluster.propose(1, title).await;
         for voter in 1..=3 {

@@ -40,6 +40,7 @@ fn example() -> String {
 
 #[test]
 fn the_panel_of_the_manual_learns_to_believe_the_one_who_is_right() {
+    aegis_testkit::needs!("python3-cryptography");
     let (dev, example) = (Dev::start(), example());
     assert!(example.lines().count() <= 15);
     let longer = example
@@ -64,6 +65,7 @@ fn the_panel_of_the_manual_learns_to_believe_the_one_who_is_right() {
 
 #[test]
 fn the_call_runs_the_rounds_and_names_those_who_fail() {
+    aegis_testkit::needs!("node", "python3-cryptography");
     for program in ["python3 $PROJECT/tests/clients/panel.py", "node $PROJECT/tests/clients/panel.mjs"] {
         let dev = Dev::start();
         let example = example();

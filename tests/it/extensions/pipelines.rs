@@ -184,6 +184,7 @@ impl Runner {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_job_on_github_deploys_what_was_approved() {
+    aegis_testkit::needs!("jq");
     let runner = Runner::new().await;
     let pipeline = Pipeline::new("github.yml");
     let gate = Gate::begin(&mut runner.step(&pipeline, 0));
@@ -202,12 +203,14 @@ async fn a_job_on_github_deploys_what_was_approved() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_later_run_on_github_deploys_what_was_approved() {
+    aegis_testkit::needs!("jq");
     let runner = Runner::new().await;
     runner.deploy_later(&Pipeline::new("github-later.yml"), |_| {});
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_later_job_on_gitlab_deploys_what_was_approved() {
+    aegis_testkit::needs!("jq");
     let runner = Runner::new().await;
     // A variable of the type File is a file that everybody may read.
     let key = runner.four.path("variable");
@@ -220,6 +223,7 @@ async fn a_later_job_on_gitlab_deploys_what_was_approved() {
 
 #[test]
 fn every_job_on_github_installs_aegis_if_the_checksum_is_right() {
+    aegis_testkit::needs!("jq");
     let folder = tempfile::tempdir().unwrap();
     let release = folder.path().join("aegis-1.0.0-x86_64-linux");
     fs::create_dir(&release).unwrap();

@@ -191,6 +191,7 @@ async fn a_receipt_is_valid_for_one_run_of_one_action() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_approval_is_used_once_on_any_machine_and_after_a_restore() {
+    aegis_testkit::needs!("faketime");
     let mut four = scene().await;
     let id = Gate::ask(&four, &[]).abandon();
     both_approve(&four, &id);
@@ -335,6 +336,7 @@ async fn a_dishonest_node_cannot_make_a_command_run_or_run_twice() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_command_runs_without_a_clock_a_committee_or_a_cluster() {
+    aegis_testkit::needs!("faketime");
     let mut four = scene().await;
     let clock = WrongClock::new();
     let by_the_clock = || {

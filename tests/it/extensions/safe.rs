@@ -145,6 +145,7 @@ impl Treasury {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_safe_pays_once_for_each_decision_also_after_all_seats_were_replaced() {
+    aegis_testkit::needs!("curl", "node_modules");
     let mut treasury = Treasury::set_up().await;
     treasury.pays_once_and_in_order();
     treasury.replaces_a_call_that_reverts();

@@ -315,6 +315,7 @@ async fn the_command_and_both_clients_get_receipts(four: &Four) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn other_programs_obey_what_the_people_of_a_signer_have_decided() {
+    aegis_testkit::needs!("curl", "node_modules", "python3-cryptography", "ssh", "sshd");
     let four = Four::start().await;
     printed(aegis(&four, "signer allow"));
     for category in ["standard", "significant"] {

@@ -159,6 +159,7 @@ async fn seats_decrypt_a_secret_vote_while_nodes_restart_and_one_is_dead() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_replaced_seat_helps_to_decrypt_a_vote_that_began_without_it() {
+    aegis_testkit::needs!("python3-cryptography");
     let mut four = Four::start().await;
     four.ok(&["policy", "allow-secret-votes"]);
     let registrar = four.path("c/operator/registrar.pem");

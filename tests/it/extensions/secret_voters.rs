@@ -156,6 +156,7 @@ fn path(path: &Path) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
+    aegis_testkit::needs!("chromium", "node_modules", "python3-cryptography");
     let cluster = with_secret_votes().await;
     let proposal = propose(&cluster, "--title Chair").await;
 

@@ -51,6 +51,7 @@ fn assert_has(text: &str, part: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_majority_follows_the_amount_the_turnout_and_the_time() {
+    aegis_testkit::needs!("faketime", "python3-cryptography");
     let clock = WrongClock::new();
     let mut four = Four::start_with(clock.rule()).await;
     four.ok(&words("policy set-tiers spending content.amount --over 1000=significant,50000=critical --window 30d"));

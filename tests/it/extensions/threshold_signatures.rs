@@ -102,6 +102,7 @@ async fn relayed(four: &Four, parent: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_library_accepts_tokens_that_were_signed_despite_restarts_and_after_a_restore() {
+    aegis_testkit::needs!("node_modules");
     let mut four = Four::start().await;
     printed(aegis(&four, "signer allow"));
     let committee = read(&four, "/committee", |it| it["epoch"] == 0).await;

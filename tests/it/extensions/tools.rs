@@ -25,6 +25,7 @@ fn run(command: &mut Command) -> String {
 
 #[test]
 fn the_official_clients_call_every_tool() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography", "python_modules");
     let dev = Dev::start();
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("tools.mjs").args(arguments));
@@ -35,6 +36,7 @@ fn the_official_clients_call_every_tool() {
 
 #[test]
 fn approvals_of_models_end_as_they_should() {
+    aegis_testkit::needs!("node_modules");
     let dev = Dev::start();
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("approvals.mjs").args(arguments));
@@ -49,6 +51,7 @@ fn python() -> Command {
 
 #[test]
 fn a_guarded_call_reaches_the_server_once_and_only_with_its_approval() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography", "python_modules");
     let dev = Dev::start();
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("proxy.mjs").args(arguments));
@@ -117,6 +120,7 @@ async fn approve_payment(four: &Four, who: &str) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let mut four = Four::start().await;
     let (key, registrar) = (four.path("bot.pem"), four.path("c/operator/registrar.pem"));
     aegis_ok(&["keygen", &key]);
@@ -143,6 +147,7 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
 
 #[test]
 fn the_proxy_and_both_clients_follow_the_same_rules() {
+    aegis_testkit::needs!("node_modules");
     let dev = Dev::start();
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("guard-cases.mjs").args(arguments));
@@ -151,6 +156,7 @@ fn the_proxy_and_both_clients_follow_the_same_rules() {
 
 #[test]
 fn the_manual_leads_to_a_guarded_file() {
+    aegis_testkit::needs!("node_modules");
     let dev = Dev::start();
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
     let output = run(Command::new("node").arg("proxy-manual.mjs").args(arguments));
@@ -159,6 +165,7 @@ fn the_manual_leads_to_a_guarded_file() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn guarded_functions_run_once_with_and_without_a_committee() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography", "python_modules");
     let (dev, plain) = (Dev::start(), Cluster::start(1).await);
     let (root, folder) = (plain.root(1), plain.dir.path().to_str().unwrap());
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir"), &root, folder];

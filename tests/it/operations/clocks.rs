@@ -7,6 +7,7 @@ use crate::support::four::Four;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ledger_time_can_be_corrected_after_all_clocks_were_ahead() {
+    aegis_testkit::needs!("faketime");
     let clock = WrongClock::new();
     let four = Four::start_with(clock.rule()).await;
     let propose = |title: &str| {
@@ -59,6 +60,7 @@ async fn ledger_time_can_be_corrected_after_all_clocks_were_ahead() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_reports_that_its_clock_is_behind_the_others() {
+    aegis_testkit::needs!("faketime");
     const OFFSET: &str = "aegis_clock_offset_seconds";
     let clocks = [1, 2, 3].map(|_| WrongClock::new());
     let mut cluster = Cluster::init(3);

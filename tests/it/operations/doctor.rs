@@ -106,6 +106,7 @@ async fn the_doctor_says_why_a_node_does_not_start() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings() {
+    aegis_testkit::needs!("faketime");
     if rights::ran_in_namespaces() {
         return;
     }

@@ -34,6 +34,7 @@ fn verify(words: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
+    aegis_testkit::needs!("faketime", "node_modules", "python3-cryptography");
     let clock = WrongClock::new();
     let rule = clock.rule();
     let mut four = Four::start_with(move |command| {
@@ -146,6 +147,7 @@ fn receipt(four: &Four, erasure: &str) -> Option<Value> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_apart() {
+    aegis_testkit::needs!("faketime", "python3-cryptography");
     const WEEK_S: u64 = 7 * 86_400;
     let clock = WrongClock::new();
     let four = Four::start_with(clock.rule()).await;
@@ -206,6 +208,7 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restore_keeps_an_order_that_was_given_after_the_snapshot() {
+    aegis_testkit::needs!("python3-cryptography");
     let mut four = Four::start().await;
     let (old, new) = (four.path("old.snapshot"), four.path("new.snapshot"));
     four.ok(&["snapshot", "save", &old]);
@@ -225,6 +228,7 @@ async fn a_restore_keeps_an_order_that_was_given_after_the_snapshot() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
+    aegis_testkit::needs!("faketime", "node_modules", "python3-cryptography");
     if rights::ran_in_namespaces() {
         return;
     }

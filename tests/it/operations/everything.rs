@@ -41,6 +41,7 @@ fn exchange_certificates(cluster: &Cluster) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_acknowledged_vote_is_lost_during_failures_and_maintenance() {
+    aegis_testkit::needs!("faketime");
     if rights::ran_in_namespaces() {
         return;
     }

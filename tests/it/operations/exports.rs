@@ -83,6 +83,7 @@ async fn export_in_browser(four: &Four) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_export_is_verified_offline_and_shows_every_change() {
+    aegis_testkit::needs!("curl", "faketime", "python3-cryptography");
     let clock = WrongClock::new();
     let mut four = Four::start_with(clock.rule()).await;
     let (outside, _) = four.decide("Outside");

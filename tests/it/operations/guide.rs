@@ -30,6 +30,7 @@ const PAGES: [&str; 15] = [
 /// a folder.
 #[test]
 fn every_command_of_the_manual_works() {
+    aegis_testkit::needs!("curl", "jq", "openssl", "python3-cryptography");
     if rights::ran_in_namespaces() {
         return;
     }

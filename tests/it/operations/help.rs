@@ -2,5 +2,6 @@
 
 #[test]
 fn the_examples_work() {
+    aegis_testkit::needs!("curl", "jq", "openssl", "python3-cryptography");
     crate::support::script::run("tests/it/operations/help.sh", &[]);
 }

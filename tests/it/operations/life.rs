@@ -35,6 +35,7 @@ fn setting(variable: &str, default: u64) -> u64 {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_upgraded_cluster_keeps_its_promises_through_all_features_and_faults() {
+    aegis_testkit::needs!("faketime", "iptables", "node_modules", "ssh", "xz");
     if !rights::is_root() {
         return rights::skip("it needs root to add firewall rules");
     }

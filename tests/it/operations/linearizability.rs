@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use tokio::time::MissedTickBehavior;
 
 use crate::support::ballot::BallotTerms;
-use crate::support::cluster::{Cluster, bin, client, eventually, read};
+use crate::support::cluster::{Cluster, client, eventually, read};
 use crate::support::faults::Partition;
 use crate::support::files::project;
 
@@ -234,10 +234,11 @@ async fn history(consistency: &'static str, rounds: usize) -> Vec<Value> {
 }
 
 fn verdict(history: &[Value]) -> String {
-    let target = Path::new(bin()).ancestors().nth(2).unwrap().join("tools/linearizability");
-    let mut checker = Command::new(env!("CARGO"));
+    let target = Path::new(env!("CARGO_TARGET_TMPDIR")).join("linearizability");
+    // The first run compiles the checker, while other tests wait for their nodes.
+    let mut checker = Command::new("nice");
     checker
-        .args(["run", "--quiet", "--locked"])
+        .args([env!("CARGO"), "run", "--quiet", "--locked"])
         .current_dir(project("tests/linearizability"))
         .env("CARGO_TARGET_DIR", target);
     let mut checker = checker.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
@@ -249,9 +250,9 @@ fn verdict(history: &[Value]) -> String {
     verdict.trim().to_owned()
 }
 
-/// `make linearizability` runs more rounds.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn writes_and_reads_are_linearizable_under_faults() {
+    aegis_testkit::needs!("iptables");
     if !rights::is_root() {
         return rights::skip("it needs root to add firewall rules");
     }
@@ -261,6 +262,7 @@ async fn writes_and_reads_are_linearizable_under_faults() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_checker_detects_stale_reads() {
+    aegis_testkit::needs!("iptables");
     if !rights::is_root() {
         return rights::skip("it needs root to add firewall rules");
     }

@@ -158,6 +158,7 @@ async fn scraped_again(prometheus: &Prometheus) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_panel_shows_data_and_a_healthy_cluster_causes_no_alert() {
+    aegis_testkit::needs!("prometheus", "promtool");
     let mut cluster = Cluster::init_with_committee();
     cluster.start_all();
     cluster.ready().await;
@@ -205,6 +206,7 @@ async fn every_panel_shows_data_and_a_healthy_cluster_causes_no_alert() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn prometheus_accepts_the_metrics_of_a_node() {
+    aegis_testkit::needs!("prometheus", "promtool");
     let cluster = Cluster::start(1).await;
     cluster.register(1, VOTERS).await;
     decide(&cluster, 0).await;
@@ -231,6 +233,7 @@ async fn has_leader(cluster: &Cluster, node: u64, expected: f64) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_last_node_does_not_report_a_leader_that_is_gone() {
+    aegis_testkit::needs!("prometheus", "promtool");
     let mut cluster = Cluster::start(3).await;
     for id in cluster.ids() {
         has_leader(&cluster, id, 1.0).await;
@@ -248,6 +251,7 @@ async fn the_last_node_does_not_report_a_leader_that_is_gone() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_leader_without_a_majority_does_not_count() {
+    aegis_testkit::needs!("prometheus", "promtool");
     let mut cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
     has_leader(&cluster, leader, 1.0).await;

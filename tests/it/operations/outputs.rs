@@ -2,9 +2,11 @@
 
 use serde_json::json;
 
-use crate::support::{four, script, server};
+use crate::support::network::Network;
+use crate::support::{script, server};
 
 fn run_every_command(mode: &str) {
+    aegis_testkit::needs!("curl", "jq", "kill", "openssl", "python3-cryptography");
     // The server plays a language model and a webhook.
     let server = server::serve(|asked| {
         let is_suspicious = ["bribed", "asdf", "empty empty"].iter().any(|it| asked.contains(it));
@@ -12,7 +14,8 @@ fn run_every_command(mode: &str) {
         let answer = json!({"choices": [{"message": {"content": content}}]});
         Some(("200 OK", "", answer.to_string()))
     });
-    script::run("tests/it/operations/outputs.sh", &[mode, &four::host(), &server]);
+    let network = Network::reserve();
+    script::run("tests/it/operations/outputs.sh", &[mode, &network.host(), &server]);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use std::{env, fs};
 use serde_json::Value;
 
 use crate::support::cluster::{bin, eventually};
-use crate::support::four::host;
+use crate::support::network::Network;
 use crate::support::running::Running;
 
 /// An operator's machine, with a folder for the machine of each node.
@@ -61,7 +61,10 @@ const CURL: &str = "curl -fsS --noproxy '*'";
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_takes_files_only_for_its_own_keys_and_only_once() {
-    let (machines, host) = (Machines(tempfile::tempdir().unwrap()), host());
+    aegis_testkit::needs!("curl");
+    let network = Network::reserve();
+    let host = network.host();
+    let machines = Machines(tempfile::tempdir().unwrap());
     let _node = machines.start_waiting(&host, "").await;
     let init =
         |dir: &str| format!("mkdir -p {dir}/lost+found && aegis init --nodes 1 --committee --host {host} --dir {dir}");
@@ -107,7 +110,10 @@ async fn a_node_takes_files_only_for_its_own_keys_and_only_once() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_seat_key_stays_on_its_machine_during_a_restore() {
-    let (machines, [first, second]) = (Machines(tempfile::tempdir().unwrap()), [host(), host()]);
+    aegis_testkit::needs!("curl");
+    let network = Network::reserve();
+    let [first, second] = [1, 2].map(|host| network.address(host).to_string());
+    let machines = Machines(tempfile::tempdir().unwrap());
     let node = machines.start_waiting(&first, "").await;
     machines.ok(&format!("aegis init --nodes 1 --committee --dir c --host {first} {THROUGH}"));
     let is_ready = |host: &str| format!("{CURL} http://{host}:8003/readyz?seat=true");
@@ -151,7 +157,10 @@ async fn a_seat_key_stays_on_its_machine_during_a_restore() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_order_to_abandon_that_stays_spares_a_new_cluster() {
-    let (machines, host) = (Machines(tempfile::tempdir().unwrap()), host());
+    aegis_testkit::needs!("curl");
+    let network = Network::reserve();
+    let host = network.host();
+    let machines = Machines(tempfile::tempdir().unwrap());
     let is_ready = format!("{CURL} http://{host}:8003/readyz");
     let mut node = machines.start_waiting(&host, "--abandon 0").await;
     machines.ok(&format!("aegis init --nodes 1 --dir c --host {host} {THROUGH}"));
@@ -169,6 +178,7 @@ async fn an_order_to_abandon_that_stays_spares_a_new_cluster() {
 
 #[test]
 fn a_node_checks_its_variables_before_it_waits() {
+    aegis_testkit::needs!("curl");
     let machines = Machines(tempfile::tempdir().unwrap());
     machines.refuses("AEGIS__STORAGE__CACHE_MB=64 timeout 60 aegis serve --wait", "cache_mb");
 }

@@ -18,6 +18,7 @@ async fn status_says(cluster: &Cluster, node: u64, expected: &[&str]) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_side_says_what_it_can_do_and_afterwards_what_happened() {
+    aegis_testkit::needs!("iptables");
     if !rights::is_root() {
         return rights::skip("it needs root to add firewall rules");
     }

@@ -71,6 +71,7 @@ impl Proxy {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_proxy_passes_over_a_stopped_node_but_repeats_no_request() {
+    aegis_testkit::needs!("haproxy");
     let mut cluster = Cluster::start(3).await;
     let token = fs::read_to_string(cluster.token_file()).unwrap();
     // Each node stops once, since one of them is the node that the proxy has chosen for this client's drafts. Each time a

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::support::cluster::{Cluster, aegis, read};
+use crate::support::cluster::{Cluster, aegis};
 use crate::support::doctor::finding;
 
 /// Runs a command without the variables that name a cluster. `~` stands for the folder of the test. Returns the exit code

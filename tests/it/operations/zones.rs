@@ -108,6 +108,7 @@ async fn advances(load: &VoteLoad) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_vote_is_lost_and_the_membership_changes_safely() {
+    aegis_testkit::needs!("faketime");
     if rights::ran_in_namespaces() {
         return;
     }

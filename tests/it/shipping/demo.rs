@@ -8,14 +8,10 @@ use rustix::process::Signal;
 
 use crate::support::cluster::{aegis, bin, eventually, read};
 use crate::support::files::project;
+use crate::support::network::Network;
 use crate::support::running::send;
 
 const VOTES: &str = "tests/data/house-votes-84.csv";
-
-/// An address that the clusters of the other tests do not use.
-fn host() -> String {
-    format!("127.{}.251.1", std::process::id() % 250 + 1)
-}
 
 /// A demonstration that runs until it is told to stop.
 struct RunningDemo(Child);
@@ -28,11 +24,11 @@ impl Drop for RunningDemo {
 }
 
 impl RunningDemo {
-    fn start(folder: &Path) -> Self {
+    fn start(folder: &Path, host: &str) -> Self {
         let create = |name| File::create(folder.join(name)).unwrap();
         let child = Command::new(bin())
             .current_dir(folder)
-            .args(["demo", "--data", "data", "--host", &host()])
+            .args(["demo", "--data", "data", "--host", host])
             .stdin(Stdio::null())
             .stdout(create("out"))
             .stderr(create("err"))
@@ -101,12 +97,15 @@ fn paste(folder: &Path, script: &str) -> String {
 
 #[tokio::test]
 async fn the_demo_replays_real_votes_and_continues_with_its_data() {
+    aegis_testkit::needs!("curl", "jq", "openssl", "python3-cryptography");
     let folder = tempfile::tempdir().unwrap();
-    let mut demo = RunningDemo::start(folder.path());
+    let network = Network::reserve();
+    let host = network.host();
+    let mut demo = RunningDemo::start(folder.path(), &host);
     let out = demo.is_up(folder.path()).await;
     assert!(out.contains("All figures match the file, and the 4 nodes have the same audit log"), "{out}");
     assert!(out.contains("16 certificates are valid, verified with data/genesis.json alone"), "{out}");
-    assert!(out.contains(&format!("http://{}:8033/cluster\n", host())), "{out}");
+    assert!(out.contains(&format!("http://{host}:8033/cluster\n")), "{out}");
     let output = read(&folder.path().join("err"));
     assert!(output.contains("16 certificates: median "), "{output}");
     let decided = outcomes(&out);
@@ -118,7 +117,7 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
     assert!(pasted.lines().count() <= 7, "{pasted}");
     let (readme, tour) = (read(&project("README.md")), read(&project("docs/tour.md")));
     let setup = String::from_iter(pasted.split_inclusive('\n').take(3));
-    let vote = shell_blocks(&readme).find(|block| block.contains("curl")).unwrap().replace("127.0.0.1", &host());
+    let vote = shell_blocks(&readme).find(|block| block.contains("curl")).unwrap().replace("127.0.0.1", &host);
     let verify = String::from_iter(readme.split_inclusive('\n').filter_map(|line| line.strip_prefix("$ ")));
     let text = paste(folder.path(), &pasted) + &paste(folder.path(), &[vote, setup.clone(), verify].concat());
     for shown in ["\"approved\"", "is final: yes, by the members", "50  (version 1, by prop_"] {
@@ -157,7 +156,8 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
 #[tokio::test]
 async fn the_demo_reports_a_wrong_figure() {
     let folder = tempfile::tempdir().unwrap();
-    let host = format!("127.{}.252.1", std::process::id() % 250 + 1);
+    let network = Network::reserve();
+    let host = network.host();
     let votes: String = read(Path::new(VOTES)).lines().take(20).map(|line| format!("{line}\n")).collect();
     let file = folder.path().join("votes.csv");
     std::fs::write(&file, &votes).unwrap();

@@ -54,6 +54,7 @@ fn files(folder: &Path) -> Vec<(String, String)> {
 
 #[test]
 fn programs_in_typescript_find_the_types() {
+    aegis_testkit::needs!("node_modules");
     let folder = tempfile::tempdir().unwrap();
     let (package, made) = (project("clients/js"), folder.path().join("types"));
     run(tsc().arg("--project").arg(&package).arg("--outDir").arg(&made));
@@ -77,6 +78,7 @@ fn programs_in_typescript_find_the_types() {
 
 #[test]
 fn pages_contain_the_bundles_of_the_current_modules() {
+    aegis_testkit::needs!("node_modules");
     const BUNDLE_BYTES_MAX: usize = 60_000;
     let folder = tempfile::tempdir().unwrap();
     run(Command::new(project("scripts/bundles")).arg(folder.path()));
@@ -96,6 +98,7 @@ fn pages_contain_the_bundles_of_the_current_modules() {
 
 #[test]
 fn errors_keep_their_names_in_a_minified_bundle() {
+    aegis_testkit::needs!("node_modules");
     let program = r"
         import * as aegis from './clients/js/index.js';
         const errors = Object.entries(aegis).filter(([name, value]) => value.prototype instanceof Error);
@@ -109,6 +112,7 @@ fn errors_keep_their_names_in_a_minified_bundle() {
 
 #[test]
 fn only_keys_of_prime_order_are_accepted() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     for mut program in [python("weak_keys.py"), node("weak_keys.mjs")] {
         assert_eq!(run(&mut program), "prime order\n");
     }
@@ -116,6 +120,7 @@ fn only_keys_of_prime_order_are_accepted() {
 
 #[test]
 fn only_values_that_json_can_represent_are_signed() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let output = [python("values.py"), node("values.mjs")].map(|mut program| run(&mut program));
     assert_eq!(output[0], output[1]);
     let (signed, refused) = output[0].split_once('\n').unwrap();
@@ -126,6 +131,7 @@ fn only_values_that_json_can_represent_are_signed() {
 
 #[test]
 fn the_clients_reproduce_the_vectors_of_secret_ballots() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography");
     let output = [python("ballots.py"), node("ballots.mjs")].map(|mut program| run(&mut program));
     assert_eq!(output[0], output[1]);
 }
@@ -133,6 +139,7 @@ fn the_clients_reproduce_the_vectors_of_secret_ballots() {
 /// The years are in the past, on which all versions of the data on time zones agree.
 #[test]
 fn the_clients_list_the_same_offsets_of_a_time_zone_as_the_command_line() {
+    aegis_testkit::needs!("node_modules", "python3-cryptography", "tzdata");
     use aegis_ledger::{Level, ProposalSettings};
     use serde_json::{Value, json};
 
@@ -163,10 +170,12 @@ fn the_clients_list_the_same_offsets_of_a_time_zone_as_the_command_line() {
 
 #[test]
 fn the_independent_verifier_reproduces_the_vectors_of_secret_ballots() {
+    aegis_testkit::needs!("python3-cryptography");
     run(&mut python("verifier.py"));
 }
 
 #[test]
 fn the_environment_names_the_proxy_of_python_programs() {
+    aegis_testkit::needs!("python3-cryptography");
     run(&mut python("proxies.py"));
 }

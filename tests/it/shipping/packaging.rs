@@ -13,6 +13,7 @@ use crate::support::monitoring::{items, yaml};
 
 #[test]
 fn the_tarball_has_the_configuration_and_the_manual() {
+    aegis_testkit::needs!("mdbook");
     let folder = tempfile::tempdir().unwrap();
     // Any program with a version will do, and compressing ours takes a minute.
     let mut dist = Command::new(project("scripts/dist"));
@@ -104,6 +105,7 @@ fn the_image_contains_the_public_certificate_authorities() {
 /// A real systemd runs the units that ship.
 #[test]
 fn the_units_work_under_systemd() {
+    aegis_testkit::needs!("systemd");
     if !rights::is_root() {
         return rights::skip("it needs root to run systemd");
     }

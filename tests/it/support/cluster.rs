@@ -7,7 +7,6 @@ use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::LazyLock;
-use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::{Digest, Jwk, SecretKey, Typ, jws};
@@ -19,6 +18,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::support::ballot::BallotTerms;
+use crate::support::network::Network;
 use crate::support::running::send;
 
 /// Returns the path of the binary under test. `AEGIS_TEST_BINARY` can name another one than cargo has built.
@@ -72,23 +72,10 @@ pub fn client(timeout: Duration) -> Client {
     client.build().unwrap()
 }
 
-/// Returns a network of loopback addresses that no other test uses.
-fn fresh_network() -> [u8; 3] {
-    static NEXT: AtomicU16 = AtomicU16::new(1);
-    // Mirrors, the demo and `Four` use higher numbers in the third byte of their addresses.
-    const NETWORKS: u16 = 240;
-    let next = NEXT.fetch_add(1, Ordering::Relaxed);
-    let (round, number) = (next / NETWORKS, u8::try_from(next % NETWORKS).unwrap());
-    // The clusters of the last round may still exist. Processes that start together have similar ids, so each round is
-    // far from the one before.
-    let process = u8::try_from((std::process::id() + 83 * u32::from(round)) % 250).unwrap() + 1;
-    [127, process, number]
-}
-
 /// A cluster whose nodes are processes.
 pub struct Cluster {
     pub dir: TempDir,
-    network: [u8; 3],
+    network: Network,
     nodes: BTreeMap<u64, Option<Child>>,
     pub http: Client,
     pub token: String,
@@ -155,9 +142,9 @@ impl Cluster {
     }
 
     fn make(binary: &Path, dir: TempDir, nodes: u8, words: &[&str]) -> Self {
-        let network = fresh_network();
+        let network = Network::reserve();
         let data = dir.path().join("c");
-        let hosts: Vec<String> = (1..=nodes).map(|n| address(network, n.into()).to_string()).collect();
+        let hosts: Vec<String> = (1..=nodes).map(|n| network.address(n.into()).to_string()).collect();
         let mut args = vec!["init", "--dir", data.to_str().unwrap()];
         args.extend(words);
         args.extend(hosts.iter().flat_map(|host| ["--host", host.as_str()]));
@@ -168,10 +155,10 @@ impl Cluster {
 
     /// Uses the files of a cluster that are already in the folder, as `c`. No node is running yet.
     pub fn found_in(dir: TempDir, nodes: u8) -> Self {
-        Self::over(dir, fresh_network(), nodes)
+        Self::over(dir, Network::reserve(), nodes)
     }
 
-    fn over(dir: TempDir, network: [u8; 3], nodes: u8) -> Self {
+    fn over(dir: TempDir, network: Network, nodes: u8) -> Self {
         let token = std::fs::read_to_string(dir.path().join("c/operator/admin.token")).unwrap().trim().to_owned();
         let http = client(Duration::from_secs(20));
         let nodes = (1..=u64::from(nodes)).map(|id| (id, None)).collect();
@@ -271,7 +258,7 @@ impl Cluster {
     }
 
     pub fn ip(&self, id: u64) -> Ipv4Addr {
-        address(self.network, id)
+        self.network.address(id)
     }
 
     /// The group id of a node's process, which identifies it in firewall rules. Only root can give each node its own.
@@ -279,8 +266,7 @@ impl Cluster {
         if !rights::is_root() {
             return rustix::process::getegid().as_raw();
         }
-        let [_, process, number] = self.network;
-        0x1000_0000 | u32::from(process) << 16 | u32::from(number) << 8 | u32::try_from(id).unwrap()
+        0x1000_0000 | self.ip(id).to_bits() & 0x00ff_ffff
     }
 
     pub fn root(&self, id: u64) -> String {
@@ -632,10 +618,6 @@ impl Cluster {
         let digest = summary["digest"].as_str().unwrap();
         (summary["index"].as_u64().unwrap(), digest.to_owned())
     }
-}
-
-fn address([a, b, c]: [u8; 3], node: u64) -> Ipv4Addr {
-    Ipv4Addr::new(a, b, c, u8::try_from(node).unwrap())
 }
 
 /// An answer with its headers.

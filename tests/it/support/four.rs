@@ -2,24 +2,18 @@
 
 use std::path::PathBuf;
 use std::process::{Child, Command, Output, Stdio};
-use std::sync::atomic::{AtomicU8, Ordering};
 
 use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::support::cluster::{aegis_ok, bin, eventually};
-
-/// An address that the clusters of the other tests do not use.
-pub fn host() -> String {
-    static NEXT: AtomicU8 = AtomicU8::new(1);
-    let number = NEXT.fetch_add(1, Ordering::Relaxed);
-    format!("127.{}.253.{number}", std::process::id() % 250 + 1)
-}
+use crate::support::network::Network;
 
 /// Three voters and a witness, each with a seat.
 pub struct Four {
     dir: TempDir,
     host: String,
+    _network: Network,
     nodes: Vec<Option<Child>>,
     /// Modifies every command that runs on this machine.
     alter: Alter,
@@ -44,13 +38,15 @@ impl Four {
     /// Like [`Four::start`], on a machine where `alter` modifies every command.
     pub async fn start_with(alter: impl Fn(&mut Command) + Send + Sync + 'static) -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let host = host();
+        let network = Network::reserve();
+        let host = network.host();
         let data = dir.path().join("c");
         let words = ["init", "--committee", "--public", "--host", &host, "--dir"];
         let text = aegis_ok(&[&words[..], &[data.to_str().unwrap()]].concat());
         assert!(text.contains("tolerates 1 dishonest member (n = 4, f = 1)"), "{text}");
         assert!(text.contains("node 4, a witness"), "{text}");
-        let mut four = Self { dir, host, nodes: vec![None, None, None, None], alter: Box::new(alter) };
+        let mut four =
+            Self { dir, host, _network: network, nodes: vec![None, None, None, None], alter: Box::new(alter) };
         four.start_all().await;
         for agent in ["a", "b", "c"] {
             let key = four.path(&format!("{agent}.pem"));

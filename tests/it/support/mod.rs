@@ -1,7 +1,5 @@
 //! The helpers that the tests share.
 
-#![allow(dead_code, reason = "each of the two test binaries uses only some")]
-
 pub mod authors;
 pub mod ballot;
 pub mod clock;
@@ -14,6 +12,7 @@ pub mod four;
 pub mod histories;
 pub mod load;
 pub mod monitoring;
+pub mod network;
 pub mod probes;
 pub mod released;
 pub mod running;

@@ -49,14 +49,12 @@ fn first_failure(faults: &[Fault], plan: fn(&mut Plan), plant: fn(&mut Cluster))
 
 /// A node notices from its watermark that its log has lost synced writes, and refuses to start.
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_disk_that_confirms_before_it_syncs() {
     let plant = |cluster: &mut Cluster| (1..=3).for_each(|id| cluster.set_disk(id, Disk::Lying));
     assert_names(first_failure(&[Fault::Blackout], |_| {}, plant), Invariant::HonestNodesRun);
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_vote_that_counts_before_it_is_on_disk() {
     let plant = |cluster: &mut Cluster| (1..=3).for_each(|id| cluster.set_disk(id, Disk::Lying));
     let found = first_failure(&[], |plan| plan.inspects_disks = true, plant);
@@ -64,21 +62,18 @@ fn a_vote_that_counts_before_it_is_on_disk() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_stale_read_that_is_passed_off_as_linearizable() {
     let found = first_failure(&[Fault::Delay], |plan| plan.stale_reads = true, |_| {});
     assert_names(found, Invariant::LinearizableReads);
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_write_that_never_returns() {
     let plant = |cluster: &mut Cluster| (1..=2).for_each(|id| cluster.set_disk(id, Disk::Stalled));
     assert_names(first_failure(&[], |_| {}, plant), Invariant::Recovery);
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn an_acknowledgement_of_a_write_that_is_not_stored() {
     let mut run = Run::new(Plan { voters: 1, witnesses: 0, has_committee: false, ..calm_plan(1) });
     let proposals = &mut run.cluster.invariants.clients.proposals;
@@ -87,7 +82,6 @@ fn an_acknowledgement_of_a_write_that_is_not_stored() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_copy_of_an_erased_text_that_stays_in_a_folder() {
     let run = Run::new(Plan { voters: 1, witnesses: 0, has_committee: false, deletes: true, ..calm_plan(1) });
     disk::copy(&run.cluster.file(1, "store/db"), &run.cluster.file(1, "store/copy"));
@@ -96,7 +90,6 @@ fn a_copy_of_an_erased_text_that_stays_in_a_folder() {
 
 /// Node 1 leads a term that only node 2 knows of. Node 2 forgets its vote, and helps node 3 to lead the same term.
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_vote_that_is_forgotten_at_a_restart() {
     let found = failure(Cluster::of(3), |cluster| {
         cluster.begin();
@@ -120,7 +113,6 @@ fn a_vote_that_is_forgotten_at_a_restart() {
 
 /// All seats go back to copies from before a decision, which then ends the other way.
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_lost_safety_record() {
     let mut cluster = begun(Cluster::with_committee());
     cluster.invariants.add_liar(1);
@@ -145,7 +137,6 @@ fn a_lost_safety_record() {
 
 /// All seats go back to copies from before a verdict, which the ledger then gives again at another time.
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_head_of_verdicts_that_a_seat_forgets() {
     let mut cluster = begun(Cluster::with_committee());
     cluster.invariants.add_liar(1);
@@ -192,7 +183,6 @@ fn an_honest_node_that_distrusts_the_right_one() {
 
 /// An honest node has applied a proposal, and a liar has made it vanish without a word.
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_write_that_is_lost_after_a_lie() {
     let mut run = Run::new(Plan { lies: vec![Lie::SetBack], ..calm_plan(1) });
     let invariants = &mut run.cluster.invariants;
@@ -209,7 +199,6 @@ fn a_write_that_is_lost_after_a_lie() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_log_file_that_the_follower_loses() {
     let plan = Plan { follows: true, kept_entries: 10_000, has_committee: false, witnesses: 0, ..calm_plan(1) };
     let found = failure(Run::new(plan), |run| {

@@ -192,7 +192,6 @@ fn assert_is_shown(cluster: &mut Cluster, id: &str, kind: VoteKind, outcome: Out
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn every_outcome_of_every_method_is_shown_everywhere() {
     use Course::*;
     let cluster = &mut begun(Cluster::with_committee());

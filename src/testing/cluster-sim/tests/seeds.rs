@@ -45,7 +45,6 @@ pub fn calm_plan(seed: u64) -> Plan {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_invariants_hold_for_some_seeds() {
     for seed in [2, 4, 5] {
         let trace = trace(Plan::of(seed), 20);
@@ -57,14 +56,12 @@ fn the_invariants_hold_for_some_seeds() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_invariants_hold_for_three_seats_and_a_wrong_clock() {
     let plan = Plan { faults: vec![Fault::WrongClock, Fault::Kill], suspect: 2, has_lulls: true, ..calm_plan(3) };
     assert!(trace(plan.without_witness(), 30).contains("WrongClock begins"));
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn two_runs_really_test_every_invariant() {
     trace(Plan { inspects_disks: true, pause_ms_max: 2_000, ..calm_plan(1) }, 25);
     let rotated = trace(Plan { rotated: Some(2), deletes: true, follows: true, ..calm_plan(1) }, 5);
@@ -74,7 +71,6 @@ fn two_runs_really_test_every_invariant() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
     for suspect in [1, 4, 5] {
         let trace = trace(Plan { suspect, unscripted: Some(300), kept_entries: 20, ..calm_plan(suspect) }, 20);
@@ -85,7 +81,6 @@ fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn ballots_that_went_to_honest_nodes_count_beside_a_voting_node_that_lies() {
     let is_tested = |seed| {
         trace(Plan { suspect: 1, unscripted: Some(100), ..calm_plan(seed) }, 25);
@@ -96,7 +91,6 @@ fn ballots_that_went_to_honest_nodes_count_beside_a_voting_node_that_lies() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_unscripted_liar_meets_a_rotation_a_replacement_and_a_founding() {
     let plan = Plan { suspect: 4, unscripted: Some(300), pause_ms_max: 2_000, ..calm_plan(1) };
     for plan in [
@@ -110,7 +104,6 @@ fn the_unscripted_liar_meets_a_rotation_a_replacement_and_a_founding() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn members_leave_before_and_after_the_ballots_of_their_delegates() {
     for has_committee in [true, false] {
         let plan = Plan { has_committee, witnesses: has_committee.into(), ..calm_plan(1) };
@@ -122,7 +115,6 @@ fn members_leave_before_and_after_the_ballots_of_their_delegates() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn appeals_are_granted_dismissed_and_left_undecided() {
     for has_committee in [true, false] {
         let mut run = Run::new(Plan { has_committee, witnesses: has_committee.into(), ..calm_plan(1) });
@@ -136,7 +128,6 @@ fn appeals_are_granted_dismissed_and_left_undecided() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_liar_ends_appeal_windows_early_until_the_time_is_corrected() {
     for unscripted in [None, Some(20)] {
         let plan = Plan { lies: vec![Lie::EarlyVerdicts], unscripted, pause_ms_max: 3_000, ..calm_plan(1) };
@@ -146,7 +137,6 @@ fn a_liar_ends_appeal_windows_early_until_the_time_is_corrected() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
     let plan = Plan {
         deletes: true,
@@ -163,7 +153,6 @@ fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_follower_meets_elections_a_purge_and_a_restore_from_its_files() {
     let plan = Plan {
         follows: true,
@@ -178,7 +167,6 @@ fn the_follower_meets_elections_a_purge_and_a_restore_from_its_files() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_same_seed_gives_the_same_trace() {
     let plan = Plan {
         kept_entries: 5,
@@ -198,7 +186,6 @@ fn the_same_seed_gives_the_same_trace() {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn a_guest_does_not_run_without_a_driver() {
     let output = Command::new(env!("CARGO_BIN_EXE_aegis-guest")).output().unwrap();
     assert_eq!(output.status.code(), Some(1), "{output:?}");

@@ -2,6 +2,7 @@
 
 mod core;
 pub mod disk;
+mod folder;
 pub mod link;
 mod network;
 mod process;
@@ -69,7 +70,7 @@ pub struct World {
 
 impl World {
     pub fn new(seed: u64) -> Self {
-        let (dir, mut random) = (TempDir::new().unwrap(), Random::new(seed));
+        let mut random = Random::new(seed);
         Self {
             guests: BTreeMap::new(),
             next_process: DRIVER,
@@ -78,7 +79,7 @@ impl World {
             network: Network::new(random.next()),
             random,
             answers: BTreeMap::new(),
-            dir,
+            dir: folder::create(),
             _core: Core::occupy(),
         }
     }

@@ -15,7 +15,7 @@ use tempfile::NamedTempFile;
 use crate::protocol::{self, Call};
 
 /// A guest whose turn lasts this long in real time has a thread that spins, or waits in a way that is not simulated. The limit
-/// is high because `make test` gives simulations only the CPU time that other tests leave.
+/// is high because simulations get only the CPU time that other tests leave.
 const WATCHDOG: Duration = Duration::from_secs(900);
 
 /// The exit code and the output of a process that has ended.

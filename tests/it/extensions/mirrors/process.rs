@@ -3,13 +3,13 @@
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
-use std::sync::atomic::{AtomicU8, Ordering};
 
 use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::support::clock::WrongClock;
 use crate::support::cluster::{PATIENCE, bin, client};
+use crate::support::network::Network;
 
 pub struct MirrorProcess {
     pub url: String,
@@ -20,26 +20,27 @@ pub struct MirrorProcess {
     set_clock: Box<dyn Fn(&mut Command) + Send + Sync>,
     child: Option<Child>,
     http: reqwest::Client,
+    _network: Network,
 }
 
 impl MirrorProcess {
     /// Chooses a folder and a loopback address. The genesis document is copied, since a restore removes it.
     pub fn new(genesis: &Path, from: &[String]) -> Self {
-        static NEXT: AtomicU8 = AtomicU8::new(1);
-        let number = NEXT.fetch_add(1, Ordering::Relaxed);
+        let network = Network::reserve();
         let folder = tempfile::tempdir().unwrap();
         let path = |name| folder.path().join(name).to_str().unwrap().to_owned();
         std::fs::copy(genesis, path("genesis.json")).unwrap();
         let (genesis, from, dir) = (path("genesis.json"), from.join(","), path("copy"));
         let words = ["mirror", "--genesis", &genesis, "--from", &from, "--dir", &dir];
         Self {
-            url: format!("http://127.{}.247.{number}:8020", std::process::id() % 250 + 1),
+            url: format!("http://{}:8020", network.host()),
             words: words.map(str::to_owned).into(),
             dir: dir.into(),
             folder,
             set_clock: Box::new(|_| {}),
             child: None,
             http: client(PATIENCE),
+            _network: network,
         }
     }
 

@@ -8,6 +8,7 @@ use crate::support::files::write_secret;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_browser_and_an_agent_edit_on_nodes_that_cannot_reach_each_other() {
+    aegis_testkit::needs!("chromium", "node_modules", "tzdata");
     let mut cluster = Cluster::start(3).await;
     cluster.register(1, 2).await;
     let keys = [1, 2].map(|n| {

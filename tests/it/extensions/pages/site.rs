@@ -5,9 +5,6 @@ use std::fs::{self, File};
 use std::io::BufRead as _;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::{Command, Stdio};
-use std::sync::{Arc, Weak};
-
-use tokio::sync::Mutex;
 
 use crate::support::cluster::{Cluster, bin, eventually, read};
 use crate::support::files::project;
@@ -25,18 +22,6 @@ pub struct Site {
 }
 
 impl Site {
-    /// The site of all tests that run at this moment. Each of them creates a space of its own, and stops no node.
-    pub async fn shared() -> Arc<Self> {
-        static SHARED: Mutex<Weak<Site>> = Mutex::const_new(Weak::new());
-        let mut shared = SHARED.lock().await;
-        if let Some(site) = shared.upgrade() {
-            return site;
-        }
-        let site = Arc::new(Self::start().await);
-        *shared = Arc::downgrade(&site);
-        site
-    }
-
     pub async fn start() -> Self {
         let cluster = Cluster::init_with_committee();
         let mut site = Self { servers: Vec::new(), url: format!("https://{}:8443", cluster.ip(FRONT)), cluster };

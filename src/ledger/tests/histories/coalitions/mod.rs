@@ -64,7 +64,7 @@ fn no_coalition_breaks_the_promise() {
 }
 
 #[test]
-#[ignore = "`make coalitions` runs it"]
+#[ignore = "it takes long"]
 fn no_coalition_breaks_the_promise_in_5000_histories() {
     std::thread::scope(|scope| {
         for seeds in [0..2_500, 2_500..5_000] {
@@ -121,13 +121,11 @@ fn find_five_attacks(level: Level, name: fn(&Breach) -> Option<&'static str>) {
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_search_finds_the_known_attacks_on_level_8() {
     find_five_attacks(Level::Eight, attack_on_level_8);
 }
 
 #[test]
-#[ignore = "`make test-rest` runs it"]
 fn the_search_finds_the_known_attacks_on_level_9() {
     find_five_attacks(Level::Nine, attack_on_level_9);
 }
