@@ -25,16 +25,25 @@ impl Replica {
 
     /// The primary proposes further ahead the faster closings are decided, so the pipeline does not limit a fast cluster.
     fn propose(&mut self) {
-        let decisions = self.slots.values().filter_map(|slot| slot.decided.as_ref());
-        let recent = decisions.filter(|decided| self.now.since_ms(decided.at) < self.settings.resend_ms).count();
+        let recent = self.slots.values().filter(|slot| self.was_just_decided_quickly(slot)).count();
         let awaiting = self.slots.iter_mut().filter(|(_, slot)| slot.awaits_decision());
         for (sequence, slot) in awaiting.take(PIPELINE.saturating_add(recent)) {
             if let Some(request) = slot.request.as_ref().filter(|_| !slot.proposing && slot.proposal.is_none()) {
                 let draft = Draft::PrePrepare { view: self.view, sequence: *sequence, value: request.value.clone() };
                 self.out.push(Output::Sign(draft));
                 slot.proposing = true;
+                slot.proposed_at = Some(self.now);
             }
         }
+    }
+
+    /// On a full link, many decisions arrive together, but late. Proposing more then would delay Raft's heartbeats.
+    fn was_just_decided_quickly(&self, slot: &Slot) -> bool {
+        let (Some(proposed_at), Some(decided)) = (slot.proposed_at, &slot.decided) else {
+            return false;
+        };
+        let resend_ms = self.settings.resend_ms;
+        self.now.since_ms(decided.at) < resend_ms && decided.at.since_ms(proposed_at) < resend_ms.saturating_mul(2)
     }
 
     pub(super) fn has_backlog(&self) -> bool {

@@ -17,6 +17,8 @@ pub(super) struct Slot {
     pub(super) request: Option<Request>,
     /// Time at which the closing entered the pipeline, to measure the delay of the primary's pre-prepare.
     pub(super) timed_since: Option<MonotonicTime>,
+    /// Time at which this seat last proposed the closing, as the primary.
+    pub(super) proposed_at: Option<MonotonicTime>,
     /// The primary's pre-prepare in the current view.
     pub(super) proposal: Option<SlotProposal>,
     /// The first prepare of each backup in the current view.
