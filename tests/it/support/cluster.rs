@@ -228,9 +228,7 @@ impl Cluster {
         command.args(["serve", "--config"]).arg(self.node_dir(id).join("node.toml"));
         command.stdin(Stdio::null()).stdout(log.try_clone().unwrap()).stderr(log);
         alter(&mut command);
-        // Each node has a process group of its own. Its user group identifies it in firewall rules.
-        let command = command.process_group(0).gid(self.group(id));
-        let child = command.spawn().unwrap();
+        let child = command.gid(self.group(id)).spawn().unwrap();
         let before = self.nodes.insert(id, Some(child)).flatten();
         assert!(before.is_none(), "node {id} runs already");
     }
