@@ -42,6 +42,10 @@ process.once('uncaughtException', async (error) => {
   process.exit(1);
 });
 
+/** A page loads itself again when it becomes another kind of page, which interrupts what a journey does there. */
+const isInterruption = ({ message }) => !/chrome-error/.test(message)
+  && /interrupted by another navigation|ERR_ABORTED|Not attached to an active page|Execution context was destroyed/.test(message);
+
 /** A control is shown before the script of its page has run. So every action waits until that page has loaded. */
 async function actOnlyOnLoadedPages() {
   const page = await browser.newPage();
@@ -54,13 +58,13 @@ async function actOnlyOnLoadedPages() {
       return act.apply(this, given);
     };
   }
-  // A page loads itself again when it becomes another kind of page, which can interrupt a visit.
   const pages = Object.getPrototypeOf(page);
   for (const name of ['goto', 'reload']) {
     const visit = pages[name];
     pages[name] = function visitAgainIfInterrupted(...given) {
-      return visit.apply(this, given).catch((error) => {
-        if (!/interrupted by another navigation|ERR_ABORTED/.test(error.message) || /chrome-error/.test(error.message)) throw error;
+      return visit.apply(this, given).catch(async (error) => {
+        if (!isInterruption(error)) throw error;
+        await this.waitForLoadState();
         return visit.apply(this, given);
       });
     };
@@ -185,8 +189,7 @@ async function examineStorage(page) {
     const kept = Object.entries(sessionStorage).filter(([key, value]) => !key.startsWith('/') || /eyJ|(\w{4}[ -]){6}/.test(value));
     return [document.cookie, ...Object.values(localStorage), ...kept].join('\n');
   }).catch((error) => {
-    // A page loads itself again when it becomes another kind of page.
-    if (!/Execution context was destroyed/.test(error.message)) throw error;
+    if (!isInterruption(error)) throw error;
   });
   if (readable === undefined) await examineStorage(page);
   else if (readable.trim()) faults.push(`scripts can read this in the browser's storage: ${readable}`);
